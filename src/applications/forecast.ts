@@ -13,7 +13,7 @@ import {
   outcomesOf,
   type Trial,
 } from './faults.ts';
-import { mendsOf } from './mends.ts';
+import { isStaying, mendsOf } from './mends.ts';
 
 export interface Forecast extends Application {
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
@@ -60,32 +60,46 @@ export function forecastsOf(
 
 type Outcomes = Forecast['outcomes'];
 
-/** As they are, and with what may help where that is bad: all of them in one run. */
+/** As they are, and with what may help where that is bad. Mostly one run tells it all, as what is advised helps those who need it. */
 function forecastsFor(trial: Trial, plain: ClientPlan, applications: readonly Application[]): Forecast[] {
-  const clients = applications.map(({ library }) => clientOf(plain, library));
-  const mends = clients.map((client) =>
-    mendsOf(client).map(({ text, client: mended }) => ({ text, client: clientOf(plain, mended.library!) })),
+  const cases = applications.map((application) => {
+    const client = clientOf(plain, application.library);
+    const mends = mendsOf(client).map((mend) => ({ ...mend, client: clientOf(plain, mend.client.library!) }));
+    return { application, client, mends, likely: isStaying(application.library) ? mends.slice(0, 1) : [] };
+  });
+  const likely = cases.flatMap((each) => each.likely);
+  const first = played(trial, cases, likely);
+  const unhelped = cases.filter(
+    (each) => ![each, ...each.likely].some(({ client }) => isGood(first.get(client.name)!, trial)),
   );
-  // Who is among the applications as well is not on trial.
-  const candidates = new Map<string, Candidate>();
-  for (const { client } of mends.flat()) candidates.set(client.name, { client, isOnTrial: true });
-  for (const client of clients) candidates.set(client.name, { client, isOnTrial: false });
-  const seen = outcomesOf(trial, [...candidates.values()], trial.promptMs + PATIENCE_MS);
-  const outcomesFor = ({ name }: ClientPlan) =>
-    Object.fromEntries(FAULT_NAMES.map((fault) => [fault, seen[fault].get(name)])) as Outcomes;
-  const told = applications.map((application, place): Forecast => {
-    const outcomes = outcomesFor(clients[place]!);
+  const untried = unhelped.flatMap(({ mends }) => mends).filter(({ client }) => !first.has(client.name));
+  const seen = new Map([...first, ...played(trial, [], untried)]);
+  const told = cases.map(({ application, client, mends }): Forecast => {
+    const outcomes = seen.get(client.name)!;
     const isWell = isGood(outcomes, trial);
-    const tried = mends[place]!.map(({ text, client }) => ({ text, outcomes: outcomesFor(client) }));
-    const mend = isWell ? undefined : tried.find((each) => isGood(each.outcomes, trial));
+    const mend = isWell ? undefined : mends.find((each) => isGood(seen.get(each.client.name)!, trial));
     return {
       ...application,
       outcomes,
       isWell,
-      mend: mend === undefined ? null : { text: mend.text, waitMs: worstOf(mend) },
+      mend: mend === undefined ? null : { text: mend.text, waitMs: worstOf(seen.get(mend.client.name)!) },
     };
   });
-  return told.sort((a, b) => Number(b.isOwn) - Number(a.isOwn) || worstOf(b) - worstOf(a));
+  return told.sort((a, b) => Number(b.isOwn) - Number(a.isOwn) || worstOf(b.outcomes) - worstOf(a.outcomes));
+}
+
+type Clients = readonly Pick<Candidate, 'client'>[];
+
+/** All in one run, by their names. Who is among the applications as well is not on trial. */
+function played(trial: Trial, applications: Clients, onTrial: Clients): ReadonlyMap<string, Outcomes> {
+  const candidates = new Map<string, Candidate>();
+  for (const { client } of onTrial) candidates.set(client.name, { client, isOnTrial: true });
+  for (const { client } of applications) candidates.set(client.name, { client, isOnTrial: false });
+  if (candidates.size === 0) return new Map();
+  const seen = outcomesOf(trial, [...candidates.values()], trial.promptMs + PATIENCE_MS);
+  const outcomesFor = (name: string) =>
+    Object.fromEntries(FAULT_NAMES.map((fault) => [fault, seen[fault].get(name)])) as Outcomes;
+  return new Map([...candidates.keys()].map((name) => [name, outcomesFor(name)]));
 }
 
 /** Prompt in every fault; who was given up after one has seen no other. */
@@ -96,7 +110,7 @@ function isGood(outcomes: Partial<Outcomes>, { promptMs }: Trial): boolean {
   });
 }
 
-function worstOf({ outcomes }: Pick<Forecast, 'outcomes'>): number {
+function worstOf(outcomes: Outcomes): number {
   const waits = Object.values(outcomes).map(({ end, waitMs }) =>
     end === 'forsaken' ? Number.MAX_VALUE : waitMs,
   );

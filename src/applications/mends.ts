@@ -57,6 +57,12 @@ function advisedFirst(library: string): readonly Options[] {
 /** As they come, these may stay with a master whose machine is gone until the kernel gives it up: docs/clients.md has the figures. */
 export const STAYING: readonly string[] = ['redis-py', 'lettuce', 'ioredis'];
 
+const nameOf = ({ like }: LibraryPlan) => like.split('@')[0]!;
+
+export function isStaying(library: LibraryPlan): boolean {
+  return STAYING.includes(nameOf(library));
+}
+
 /** What is tried instead where a command does not just write. */
 const FOR_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly Options[]>>>> = {
   ioredis: { GET: [{ connectTimeout: 1000 }] },
@@ -72,7 +78,7 @@ const FOR_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly 
 export function mendsOf(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
   const { library, readsUs, task } = client;
   if (library === undefined) return mendsOfPlain(client);
-  const name = library.like.split('@')[0]!;
+  const name = nameOf(library);
   const command = readsUs === null ? (task?.command ?? 'SET') : 'GET';
   const mends = FOR_COMMAND[name]?.[command] ?? advisedFirst(name);
   return mends.map((options) => ({
