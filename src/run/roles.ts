@@ -12,20 +12,29 @@ export function processOf(cluster: Cluster, name: string): Process {
   return cluster.world.state.processes[cluster.processByName.get(name)!]!;
 }
 
+interface Running<State> {
+  name: string;
+  state: State;
+}
+
+/** A loop, as studies ask for every simulated second: `flatMap` took 3 % of their time. */
+function running<State>(cluster: Cluster, nodes: readonly { readonly name: string }[]): Running<State>[] {
+  const found: Running<State>[] = [];
+  for (const { name } of nodes) {
+    const { status, state } = processOf(cluster, name);
+    if (status === 'running') found.push({ name, state: state as State });
+  }
+  return found;
+}
+
 /** The running redis nodes with their states, in deployment order. */
-export function runningRedis(cluster: Cluster): { name: string; state: RedisState }[] {
-  return cluster.scenario.deployment.redis.flatMap(({ name }) => {
-    const process = processOf(cluster, name);
-    return process.status === 'running' ? [{ name, state: process.state as RedisState }] : [];
-  });
+export function runningRedis(cluster: Cluster): Running<RedisState>[] {
+  return running(cluster, cluster.scenario.deployment.redis);
 }
 
 /** The running sentinels with their states, in deployment order. */
-export function runningSentinels(cluster: Cluster): { name: string; state: SentinelState }[] {
-  return cluster.scenario.deployment.sentinels.flatMap(({ name }) => {
-    const process = processOf(cluster, name);
-    return process.status === 'running' ? [{ name, state: process.state as SentinelState }] : [];
-  });
+export function runningSentinels(cluster: Cluster): Running<SentinelState>[] {
+  return running(cluster, cluster.scenario.deployment.sentinels);
 }
 
 /** The node that most running sentinels name as the master of this name, or as their first; otherwise the first node that is one. */

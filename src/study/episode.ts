@@ -14,6 +14,7 @@ import { isInOrder, isSeenBySentinels } from '../run/inOrder.ts';
 import { Play } from '../run/play.ts';
 import { currentMaster, processOf, runningRedis, singleMaster } from '../run/roles.ts';
 import { isCopying } from '../run/start.ts';
+import { workedOutOnce } from '../run/workedOutOnce.ts';
 import type { Scenario, Verb } from '../scenario/scenario.ts';
 import { savedEveryMs, serversWithDumpAlone } from './dumps.ts';
 import type { Outcome } from './jobs.ts';
@@ -67,6 +68,13 @@ export function timelineOf(
   return episode.timeline;
 }
 
+/** The same for all runs of a variant, so that they share what follows from it. */
+const openEnded = workedOutOnce((scenario: Scenario) => ({
+  scenario: { ...scenario, durationUs: DAY_US },
+  isDeployment: false,
+  path: '',
+}));
+
 class Episode {
   readonly #play: Play;
   readonly #master: string;
@@ -80,10 +88,7 @@ class Episode {
   constructor(scenario: Scenario, seed: number, patience: Patience = {}) {
     this.#patience = patience;
     const { deployment } = scenario;
-    this.#play = new Play(
-      { scenario: { ...scenario, durationUs: DAY_US }, isDeployment: false, path: '' },
-      seed,
-    );
+    this.#play = new Play(openEnded(scenario), seed);
     this.#master = firstMaster(deployment);
     const lagSec = Math.max(
       ...deployment.redis.map(({ config }) =>
