@@ -7,6 +7,8 @@ import { PAGE_WIDTH, wrap } from '../text/wrap.ts';
 
 const BETWEEN_COLUMNS = 3;
 const MOST_ROWS = 4;
+/** A longer name, as one with options is, stands above its figures. */
+const LONGEST_NAME = 24;
 /** A fifteenth unanswered retransmission is the last: Linux gives a connection up after 924 s at least. */
 const KERNEL_GIVES_UP = 'over 15 min';
 
@@ -58,7 +60,7 @@ export function applicationsText(
     ...FAULT_NAMES.map((fault) => FAULTS[fault].title),
   ];
   const rows = forecasts.map(({ name, outcomes }) => [
-    name,
+    name.length > LONGEST_NAME ? '' : name,
     ...FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),
   ]);
   const widths = titles.map(
@@ -73,7 +75,8 @@ export function applicationsText(
     paint.dim(`${line(titles)}${isMended ? 'to set' : ''}`.trimEnd()),
     ...rows.flatMap((row, place) => {
       const [first = '', ...more] = wrap(mends[place]!, PAGE_WIDTH - left);
-      return [`${line(row)}${first}`.trimEnd(), ...more.map((text) => ' '.repeat(left) + text)];
+      const above = row[0] === '' ? wrap(forecasts[place]!.name, PAGE_WIDTH) : [];
+      return [...above, `${line(row)}${first}`.trimEnd(), ...more.map((text) => ' '.repeat(left) + text)];
     }),
     ...(folded.length === 0 ? [] : wrap(foldedText(folded), PAGE_WIDTH)),
     ...wrap(legendText(hasLost, isMended, writesPerSecond), PAGE_WIDTH).map(paint.dim),

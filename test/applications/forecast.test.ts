@@ -36,6 +36,16 @@ describe('examples/redis-ha', () => {
     expect(alone!.outcomes).toEqual(of('node-redis').outcomes);
   });
 
+  it('a library that seldom needs it is told what helps, too, within 100 columns', () => {
+    const asked = 'redisson { connectTimeout: 30000, timeout: 3000, scanInterval: 1000, retryAttempts: 4 }';
+    const seen = told('examples/redis-ha', asked, 'go-redis { DialTimeout: 30s, ReadTimeout: 2s }')!;
+    const { mend } = seen.forecasts.find(({ library }) => library.like === 'go-redis')!;
+    expect(mend!.text).toBe('DialTimeout: time.Second');
+    const lines = applicationsText(seen, createPaint(false));
+    expect(lines).toContain(asked);
+    expect(lines.filter(({ length }) => length > 100)).toEqual([]);
+  });
+
   it('the worst come first', () => {
     const worst = ({ outcomes }: Forecast) =>
       Math.max(...Object.values(outcomes).map(({ end, waitMs }) => (end === 'forsaken' ? Infinity : waitMs)));
