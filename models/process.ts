@@ -12,6 +12,13 @@ import type { RandomStream } from './random.ts';
 /** Names one end of a TCP connection within its process, counted from 1. Never reused within a run. */
 export type ConnectionId = number;
 
+/** The kernel asks a peer that has been silent for `idleUs` whether it is still there, and gives up after so many probes. */
+export interface KeepAlive {
+  readonly idleUs: number;
+  readonly intervalUs: number;
+  readonly probes: number;
+}
+
 /** Why a connection attempt failed. */
 export type ConnectFailure = 'refused' | 'timed-out' | 'unreachable' | 'unresolvable';
 
@@ -36,10 +43,9 @@ export interface Host {
   resolve(hostName: string): string | null;
   /**
    * Starts to connect to a numeric address; the outcome arrives as `connected` or `failed`.
-   * Messages sent before that are kept and leave when the connection stands. With `keepAliveUs` the kernel asks a peer that
-   * has been silent for so long whether it is still there; 0 or nothing: it never does.
+   * Messages sent before that are kept and leave when the connection stands.
    */
-  connect(address: string, port: number, keepAliveUs?: number): ConnectionId;
+  connect(address: string, port: number, keepAlive?: KeepAlive | null): ConnectionId;
   /** Sends at the end of this stimulus. Ignored on a connection that has ended. */
   send(connection: ConnectionId, message: Message): void;
   /** Closes after what was already sent; this process hears no more of the connection. */

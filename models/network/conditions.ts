@@ -12,6 +12,8 @@ export interface Path {
   cuts: number;
   /** Set while one of the two machines is isolated from the other, and until the way is known again. */
   neighbour: Neighbour | null;
+  /** The two machines have spoken with each other. */
+  hasMet: boolean;
   /** After a rejoin: until then packets wait for address resolution. */
   resolvedAtUs: number;
   /** It fails once more just before that, and what waits for it is lost. */
@@ -58,6 +60,7 @@ export function createNetwork(names: readonly string[], conditions: Conditions, 
         lossPerMillion: local ? 0 : smallInteger(conditions.lossPerMillion),
         cuts: 0,
         neighbour: null,
+        hasMet: local,
         resolvedAtUs: 0,
         failsFirst: false,
         clear: local || conditions.lossPerMillion === 0,
@@ -165,6 +168,19 @@ function resolvePair(there: Path, back: Path, nowUs: number): void {
     path.resolvedAtUs = isWaiting ? resolvedAtUs : 0;
     path.failsFirst = isWaiting && resolvedAtUs === cycleEndUs(path.neighbour!, nowUs);
     path.neighbour = null;
+  }
+}
+
+/**
+ * A machine asks all others for the way to one that is new to it. Whoever has rejoined and still looks for the way to the asker
+ * knows it from that question, before its own next probe.
+ */
+export function meet(network: Network, from: number, to: number, nowUs: number): void {
+  pathOf(network, from, to).hasMet = true;
+  pathOf(network, to, from).hasMet = true;
+  for (let other = 0; other < network.machines; other++) {
+    const back = pathOf(network, other, from);
+    if (back.resolvedAtUs > nowUs && isOpen(network, from, other)) back.resolvedAtUs = 0;
   }
 }
 

@@ -1,5 +1,5 @@
 /** One TCP connection as both kernels hold it. */
-import type { ConnectionId } from '../process.ts';
+import type { ConnectionId, KeepAlive } from '../process.ts';
 import type { Path } from './conditions.ts';
 
 /** What leaves in one go: messages, or the end of a direction, or the answer to bytes for a socket that is gone. */
@@ -41,8 +41,10 @@ export interface End {
   vanished: boolean;
   /** When the last segment sent by this end arrives at the other. */
   lastArrivalUs: number;
-  /** How long the other end may be silent before the kernel probes it; 0: for ever. */
-  keepAliveUs: number;
+  /** How long after the other end had spoken this one did, the last time. */
+  answeredAfterUs: number;
+  /** Null: the other end may be silent for ever. */
+  keepAlive: KeepAlive | null;
   /** Probes in a row without an answer. */
   probes: number;
   /** Set while this end's segments are not acknowledged. */
@@ -84,7 +86,8 @@ function createEnd(connection: Connection, machine: number, path: Path | null): 
     open: true,
     vanished: false,
     lastArrivalUs: 0,
-    keepAliveUs: 0,
+    answeredAfterUs: 0,
+    keepAlive: null,
     probes: 0,
     retransmission: null,
     held: null,

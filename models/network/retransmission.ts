@@ -16,13 +16,15 @@ export const MAX_SYN_RETRANSMISSIONS = LINEAR_SYN_TIMEOUTS + 6;
 export const DELAYED_ACK_MAX_US = 40_000;
 /** What comes after a pause of a time-out is acknowledged at once. */
 export const QUICK_ACK_AFTER_US = RTO_MIN_US;
+/** So much of the time from one question to the next a real server needs to wake and answer: `ss -ti` showed 0.08 to 0.17 ms. */
+const ANSWERING_US = 120;
 
 /**
  * The first retransmission time-out of a connection: 200 ms and the time after which this side is used to acknowledgements, in whole
- * ticks. They travel with what the other side says next, or alone after 40 ms: who answers waits for the next question.
+ * ticks. They travel with what the other side says next, where that comes within 40 ms; otherwise they leave at once.
  */
-export function firstTimeoutUs(roundTripUs: number, acknowledgedAfterUs: number): number {
-  const delayedUs = Math.min(acknowledgedAfterUs, DELAYED_ACK_MAX_US);
+export function firstTimeoutUs(roundTripUs: number, pauseUs: number): number {
+  const delayedUs = pauseUs > DELAYED_ACK_MAX_US ? 0 : Math.max(0, pauseUs - ANSWERING_US);
   return Math.ceil((RTO_MIN_US + roundTripUs + delayedUs) / TICK_US) * TICK_US;
 }
 

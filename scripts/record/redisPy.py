@@ -2,13 +2,15 @@
 
 import json
 import os
+import socket
 import sys
 import threading
 import time
 import traceback
 
-from redis import exceptions
+from redis import backoff, exceptions
 from redis.exceptions import RedisError
+from redis.retry import Retry
 from redis.sentinel import MasterNotFoundError, Sentinel
 
 KINDS = (("refused", "REFUSED"), ("Error 113", "UNREACHABLE"), ("imeout", "TIMEOUT"))
@@ -30,10 +32,17 @@ def kind_of(error):
 
 
 def keywords(options, name):
-    """What a scenario says for a call; it names exceptions, redis-py wants the classes."""
+    """What a scenario says for a call; it has names and texts where redis-py wants the things."""
     given = dict(options.get(name, {}))
     if "retry_on_error" in given:
         given["retry_on_error"] = [getattr(exceptions, each) for each in given["retry_on_error"]]
+    if "retry" in given:
+        given["retry"] = eval(given["retry"], {**vars(backoff), "Retry": Retry})
+    if "socket_keepalive_options" in given:
+        named = given["socket_keepalive_options"]
+        given["socket_keepalive_options"] = {getattr(socket, each): named[each] for each in named}
+    if "sentinel_kwargs" in given:
+        given["sentinel_kwargs"] = keywords(given, "sentinel_kwargs")
     return given
 
 

@@ -3,7 +3,7 @@ import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import type { End } from '../../models/network/connection.ts';
-import type { ConnectionId, Host } from '../../models/process.ts';
+import type { ConnectionId, Host, KeepAlive } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import type { WorldPlan } from './program.ts';
 import { knowsName, passable, type Way } from './routes.ts';
@@ -121,12 +121,12 @@ export class WorldHost implements Host {
     return routes === undefined || knowsName(routes, this.target!.machine, this.world.machineAt(address));
   }
 
-  connect(address: string, port: number, keepAliveUs = 0): ConnectionId {
+  connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {
     const { state, plan } = this.world;
     const from = this.target!.machine;
     const way = this.world.wayTo(address, port, from);
     const open = plan.routes === undefined ? way : passable(plan.routes, from, way);
-    return openConnection(state, this.current, open, this.nowUs, keepAliveUs);
+    return openConnection(state, this.current, open, this.nowUs, keepAlive);
   }
 
   send(id: ConnectionId, message: Message): void {

@@ -1,7 +1,7 @@
 /** Hears what a client says and is told, and notes each long wait: for whom, and what ended it. */
 import type { Task } from '../../models/client/tasks.ts';
 import type { Message, Request } from '../../models/commands.ts';
-import type { ConnectionId, Host } from '../../models/process.ts';
+import type { ConnectionId, Host, KeepAlive } from '../../models/process.ts';
 import type { Program } from '../engine/program.ts';
 
 /** Shorter waits need no explanation. */
@@ -178,8 +178,8 @@ class HeardHost implements Host {
     return this.real.address;
   }
 
-  connect(address: string, port: number, keepAliveUs?: number): ConnectionId {
-    const connection = this.real.connect(address, port, keepAliveUs);
+  connect(address: string, port: number, keepAlive?: KeepAlive | null): ConnectionId {
+    const connection = this.real.connect(address, port, keepAlive);
     this.#ear.connects(connection, `${address}:${port}`);
     return connection;
   }

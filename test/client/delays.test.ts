@@ -15,6 +15,9 @@ describe('a delay written as a function', () => {
     ['function (times) { return times * 10; }', 2, 20],
     ['(n) => { if (n >= 5) return null; const ms = n * 100; return ms + 1; }', 2, 201],
     ['(n) => { if (n >= 5) { return null; } return 7 }', 5, null],
+    ['(n) => { if (n > 2) { return new Error("no more (3)"); } else { return n * 100; } }', 2, 200],
+    ['(n) => { if (n > 2) { return new Error("no more (3)"); } else { return n * 100; } }', 3, null],
+    ['(n) => { if (n > 2) return; return 7; }', 3, null],
     ['n => 100 - 2 * 3 % 4 / 2', 1, 99],
   ])('%s, attempt %i: %s ms', (text, attempt, expected) => {
     expect(delayUs(text, attempt, half)).toBe(expected === null ? null : expected * 1000);

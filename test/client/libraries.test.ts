@@ -1,6 +1,7 @@
 /** Applications that write through client libraries, on 1 master, 2 replicas and 3 sentinels (down-after 5 s). */
 import { describe, expect, test } from 'vitest';
 import type { RunClient } from '../../src/document/runDocument.ts';
+import { median } from '../../src/measure/quantile.ts';
 import { play } from '../support/play.ts';
 
 interface Given {
@@ -249,5 +250,68 @@ describe('a sentinel that hangs before the master crashes', () => {
   test('ioredis asks the next with sentinelCommandTimeout', () => {
     const options = { sentinelCommandTimeout: 500 };
     expect(seen({ like: 'ioredis', options }, timeline, 40).outageS).toBeLessThan(15);
+  });
+});
+
+describe('options that were recorded with the real libraries, six or eight times each', () => {
+  const pinging = { pingInterval: 500, socket: { socketTimeout: 2000 } };
+  const retrying = {
+    retry: 'Retry(ExponentialBackoff(cap=4, base=0.25), 4)',
+    retry_on_error: ['ConnectionError', 'TimeoutError'],
+  };
+  const backingOff = {
+    like: 'redis-py',
+    options: { sentinel: { socket_timeout: 0.5 }, master_for: retrying },
+  };
+
+  test.each([
+    {
+      what: 'node-redis with a pool of replicas waits for a hung old master, which is among them',
+      given: { like: 'node-redis', options: { replicaPoolSize: 3, scanInterval: 3000 } },
+      fault: { pause: 'r1', for: '17s' },
+      recordedS: 17.12,
+    },
+    {
+      what: 'node-redis with a pool of six uses each connection seldom, and is sent a lost answer sooner',
+      given: { like: 'node-redis', options: { masterPoolSize: 6 } },
+      fault: { 'cut-one-way': ['r1', 'app'], for: '10s' },
+      recordedS: 13.46,
+    },
+    {
+      what: 'redis-py backs off from a master that hangs',
+      given: backingOff,
+      fault: { pause: 'r1', for: '14s' },
+      recordedS: 9.52,
+    },
+    {
+      what: 'redis-py backs off for longer from one that does not accept',
+      given: backingOff,
+      fault: { isolate: 'r1', for: '22s' },
+      recordedS: 11.52,
+    },
+    {
+      what: 'ioredis turns to a sentinel that is new to it, which shows a master that has rejoined the way back',
+      given: {
+        like: 'ioredis',
+        options: { socketTimeout: 1200, connectTimeout: 2500, enableReadyCheck: false },
+      },
+      fault: { isolate: 'r1', for: '3500ms' },
+      recordedS: 4.06,
+    },
+  ])('$what: $recordedS s', ({ given, fault, recordedS }) => {
+    const outages = Array.from(
+      { length: 15 },
+      (_, seed) => seen(given, [{ at: '0s', ...fault }], 20, seed + 1).outageS,
+    );
+    expect(Math.abs(median(outages) - recordedS)).toBeLessThan(0.2);
+  });
+
+  test('node-redis keeps a quiet sentinel by pingInterval, and without it turns to another again and again', () => {
+    const [pinged, silent] = [pinging, { socket: pinging.socket }].map(
+      (sentinelClientOptions) =>
+        seen({ like: 'node-redis', options: { sentinelClientOptions } }, [], 20).acked,
+    );
+    expect(Math.abs(pinged! - seen({ like: 'node-redis' }, [], 20).acked)).toBeLessThan(3);
+    expect(silent).toBeLessThan(pinged! - 3);
   });
 });

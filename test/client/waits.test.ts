@@ -42,6 +42,17 @@ describe('a machine that vanishes with the master', () => {
     },
   );
 
+  test.each([0, 25, 50, 75])(
+    'redis-py is freed by a keep-alive of its own after 11 s, as recorded: at %i ms',
+    (ms) => {
+      const socket_keepalive_options = { TCP_KEEPIDLE: 5, TCP_KEEPINTVL: 2, TCP_KEEPCNT: 3 };
+      const options = { master_for: { socket_keepalive: true, socket_keepalive_options } };
+      const waiters = WAITERS.map((each) => ({ like: 'redis-py', options, ...each }));
+      for (const waiter of seen(waiters, [{ at: `${ms}ms`, isolate: 'r1' }], 20).slice(0, 2))
+        expect(longestS(waiter)).toBeCloseTo(11.1, 0);
+    },
+  );
+
   test('ioredis is freed by its keep-alive after 40 s, node-redis by a sentinel', () => {
     const waiters = ['ioredis', 'node-redis'].flatMap((like) => WAITERS.map((each) => ({ like, ...each })));
     const spans = seen(waiters, GONE).slice(0, 4).map(longestS);

@@ -180,6 +180,24 @@ describe('a silent cut of both directions', () => {
     expect(answeredUs - 32_000).toBeLessThan(238_000);
   });
 
+  test.each([
+    [30, 232_000],
+    [60, 204_000],
+  ])(
+    'asked every %i ms, a server repeats its answer after %i µs, as Linux does (R-NET-2)',
+    (everyMs, timeoutUs) => {
+      const world = probeWorld();
+      const connection = connect(world, 0, 1);
+      world.runUntil(10_000);
+      ping(world, 0, connection, 'one');
+      world.runUntil(10_000 + everyMs * 1000);
+      world.changeCut(1, 0, 1);
+      ping(world, 0, connection, 'two');
+      world.runUntil(100_000);
+      expect(world.state.connections[0]!.ends[1].retransmission!.firstTimeoutUs).toBe(timeoutUs);
+    },
+  );
+
   test('of two cuts that overlap the end of one leaves the other (R-NET-2)', () => {
     const world = probeWorld();
     const connection = connect(world, 0, 1);

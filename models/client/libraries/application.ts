@@ -1,6 +1,6 @@
 /** An application that writes through a client library, one write at a time, and what the library models share. */
 import type { Message, Reply } from '../../commands.ts';
-import type { ConnectionId, Host } from '../../process.ts';
+import type { ConnectionId, Host, KeepAlive } from '../../process.ts';
 import { drawBelow, drawFrom, drawUint32, type RandomStream } from '../../random.ts';
 import { authenticate } from '../authenticate.ts';
 import { countRefusal, errorKind, type OwnRefusal } from '../refusals.ts';
@@ -185,8 +185,11 @@ const SLACK = 0.001;
 
 /** Null: it never fires. */
 export function setTimer(application: Application, host: Host, timer: number, delayUs: number | null): void {
-  application.timers[timer] =
-    delayUs === null ? NEVER : host.nowUs + delayUs + oversleepUs(application, delayUs);
+  application.timers[timer] = firesAtUs(application, host, delayUs);
+}
+
+export function firesAtUs(application: Application, host: Host, delayUs: number | null): number {
+  return delayUs === null ? NEVER : host.nowUs + delayUs + oversleepUs(application, delayUs);
 }
 
 function oversleepUs(application: Application, delayUs: number): number {
@@ -258,10 +261,10 @@ export function isSame(one: Endpoint, other: Endpoint): boolean {
 }
 
 /** Null: the name does not resolve. */
-export function openLine(host: Host, endpoint: Endpoint, keepAliveUs = 0): Line | null {
+export function openLine(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Line | null {
   const address = host.resolve(endpoint.host);
   if (address === null) return null;
-  return { connection: host.connect(address, endpoint.port, keepAliveUs), endpoint, greetings: 0 };
+  return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, greetings: 0 };
 }
 
 export function closeLine(host: Host, line: Line | null): void {

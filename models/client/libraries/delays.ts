@@ -15,11 +15,14 @@ type Random = () => number;
 const TOKEN =
   /\s*(=>|\*\*|[<>]=?|[!=]==?|&&|\|\||\d+(?:\.\d+)?(?:e\d+)?|[A-Za-z_$][\w$]*|[-+*/%(){},;?:.=])/y;
 
+/** Returned, it ends the attempts of node-redis. */
+const NEW_ERROR = /\bnew Error\(\s*(?:'[^']*'|"[^"]*"|`[^`]*`)?\s*\)/g;
+
 class SyntaxProblem extends Error {}
 
 function tokensOf(text: string): string[] {
   const tokens: string[] = [];
-  const clean = text.replaceAll(/(?<=\d)_(?=\d)/g, '');
+  const clean = text.replaceAll(/(?<=\d)_(?=\d)/g, '').replaceAll(NEW_ERROR, 'false');
   TOKEN.lastIndex = 0;
   while (TOKEN.lastIndex < clean.trimEnd().length) {
     const found = TOKEN.exec(clean);
@@ -72,27 +75,29 @@ class Reckoner {
   }
 
   result(): Value {
-    const value = this.#takes('{') ? this.#body() : this.#choice();
+    const value = this.#takes('{') ? (this.#body() ?? null) : this.#choice();
     this.#takes(';');
     if (this.#at < this.#tokens.length) throw new SyntaxProblem();
     return value;
   }
 
-  /** Statements up to the brace that ends them: constants, ifs that return, and a return. */
-  #body(): Value {
+  /** Statements up to the brace that ends them: constants, ifs and returns. Undefined: none has returned. */
+  #body(): Value | undefined {
     let returned: Value | undefined;
     while (!this.#takes('}')) {
       const value = this.#statement();
       returned ??= value;
     }
-    return returned ?? null;
+    return returned;
   }
 
   #statement(): Value | undefined {
+    if (this.#takes('{')) return this.#body();
     if (this.#takes('if')) {
       const holds = this.#group();
-      const value = this.#takes('{') ? this.#body() : this.#statement();
-      return holds ? (value ?? null) : undefined;
+      const yes = this.#statement();
+      const no = this.#takes('else') ? this.#statement() : undefined;
+      return holds ? yes : no;
     }
     if (this.#takes('const') || this.#takes('let')) {
       const name = this.#next();
@@ -102,7 +107,7 @@ class Reckoner {
       return undefined;
     }
     this.#expect('return');
-    const value = this.#choice();
+    const value = [';', '}'].includes(this.#peek()) ? null : this.#choice();
     this.#takes(';');
     return value ?? false;
   }

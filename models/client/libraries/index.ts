@@ -19,7 +19,7 @@ import { jedis } from './jedis.ts';
 import { lettuce } from './lettuce.ts';
 import { nodeRedis } from './nodeRedis/nodeRedis.ts';
 import type { OptionTable } from './options.ts';
-import { redisPy } from './redisPy.ts';
+import { redisPy } from './redisPy/redisPy.ts';
 import { redisson } from './redisson.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each library knows its own memory

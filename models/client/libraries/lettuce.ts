@@ -39,7 +39,8 @@ const OPTIONS = {
     autoReconnect: flag(true),
     disconnectedBehavior: oneOf(['DEFAULT', 'ACCEPT_COMMANDS', 'REJECT_COMMANDS']),
     pingBeforeActivateConnection: inert,
-    socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: inert, tcpNoDelay: inert },
+    /** `keepAlive(true)` begins to probe after two hours; `KeepAliveOptions` are not modelled. */
+    socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: flag(false), tcpNoDelay: inert },
   },
   clientResources: { reconnectDelay: duration(null, 'Delay.exponential()') },
 };

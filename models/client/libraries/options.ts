@@ -39,6 +39,15 @@ export const milliseconds = numeric(1000, 'a number of milliseconds');
 export const seconds = numeric(1_000_000, 'a number of seconds');
 export const count = numeric(1, 'a number');
 
+export const wholeWithin = (least: number, most: number, option: Option<number>): Option<number> => ({
+  ...option,
+  expected: `a whole number from ${least} to ${most}`,
+  read: (written) =>
+    Number.isInteger(written) && Number(written) >= least && Number(written) <= most
+      ? option.read(written)
+      : null,
+});
+
 /** `none` is how the library is told that there shall be none. */
 export const countOrNone = (fallback: number, none: number): Option<number> => ({
   fallback,

@@ -1,10 +1,10 @@
 /** How a connection comes to stand, or fails: SYNs, their answers, and the time between. */
-import { arrivalUs, isLost, isOpen, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
+import { arrivalUs, isLost, isOpen, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
 import { type Connection, createConnection, type End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
 import { MAX_SYN_RETRANSMISSIONS, synDelayUs } from '../../../models/network/retransmission.ts';
-import type { ConnectFailure, ConnectionId } from '../../../models/process.ts';
+import type { ConnectFailure, ConnectionId, KeepAlive } from '../../../models/process.ts';
 import { smallInteger } from '../../../models/smallInteger.ts';
 import { DROPPED, type Way } from '../routes.ts';
 import type { WorldState } from '../worldState.ts';
@@ -17,7 +17,7 @@ export function openConnection(
   process: number,
   way: Way,
   atUs: number,
-  keepAliveUs: number,
+  keepAlive: KeepAlive | null,
 ): ConnectionId {
   const id = world.connections.length;
   const machine = world.processes[process]!.machine;
@@ -25,7 +25,7 @@ export function openConnection(
   const there = isReached ? pathOf(world.network, machine, way.machine) : null;
   const back = isReached ? pathOf(world.network, way.machine, machine) : null;
   const connection = createConnection(id, machine, way, [there, back]);
-  connection.ends[0].keepAliveUs = keepAliveUs;
+  connection.ends[0].keepAlive = keepAlive;
   world.connections.push(connection);
   addEnd(world, connection.ends[0], process);
   sendSyn(world, connection, atUs);
@@ -43,6 +43,7 @@ function sendSyn(world: WorldState, connection: Connection, atUs: number): void 
     return;
   }
   const path = from.path!;
+  if (!path.hasMet) meet(world.network, from.machine, to.machine, atUs);
   if (path.neighbour !== null && startCycle(path.neighbour, atUs)) {
     connection.unreachableAtUs = cycleEndUs(path.neighbour, atUs);
     failConnect(world, connection, connection.unreachableAtUs, 'unreachable');
@@ -113,8 +114,8 @@ export function onConnected(world: WorldState, origin: End, listener: TransportL
     return;
   }
   for (const segment of held) transmit(world, origin, segment, world.nowUs);
-  if (origin.keepAliveUs > 0)
-    schedule(world, world.nowUs + origin.keepAliveUs, 'keep-alive', origin, 0, null);
+  if (origin.keepAlive !== null)
+    schedule(world, world.nowUs + origin.keepAlive.idleUs, 'keep-alive', origin, 0, null);
   if (origin.open) listener.onConnected(origin.process, origin.id);
 }
 

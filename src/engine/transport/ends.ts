@@ -36,6 +36,8 @@ export function schedule(
 /** Lets a segment reach the other end, never before what was sent earlier. */
 export function arrive(world: WorldState, end: End, peer: End, segment: Segment, atUs: number): void {
   const arrivesAtUs = smallInteger(Math.max(atUs, end.lastArrivalUs));
+  if (peer.lastArrivalUs > end.lastArrivalUs)
+    end.answeredAfterUs = smallInteger(world.nowUs - peer.lastArrivalUs);
   end.lastArrivalUs = arrivesAtUs;
   enqueue(world.queue, arrivesAtUs, 1, 'deliver', 0, 0, peer, segment);
 }

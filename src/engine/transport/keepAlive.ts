@@ -5,29 +5,26 @@ import { startCycle } from '../../../models/network/neighbour.ts';
 import type { WorldState } from '../worldState.ts';
 import { answerWithReset, giveUp, passes, schedule, type TransportListener } from './ends.ts';
 
-/** What Node's connections ask for: a probe a second, and no answer to ten of them. */
-const PROBE_EVERY_US = 1_000_000;
-const MAX_PROBES = 10;
-
 /** Nothing is probed while data waits for its acknowledgement: retransmission finds out then. */
 export function onKeepAlive(world: WorldState, end: End, listener: TransportListener): void {
   if (!end.open) return;
-  const { peer, keepAliveUs } = end;
+  const { peer } = end;
+  const { idleUs, intervalUs, probes } = end.keepAlive!;
   const heardUs = Math.max(end.lastArrivalUs, peer.lastArrivalUs);
-  let waitUs = keepAliveUs;
+  let waitUs = idleUs;
   if (end.retransmission !== null) end.probes = 0;
-  else if (world.nowUs - heardUs < keepAliveUs) {
+  else if (world.nowUs - heardUs < idleUs) {
     end.probes = 0;
-    waitUs = heardUs + keepAliveUs - world.nowUs;
+    waitUs = heardUs + idleUs - world.nowUs;
   } else if (isPeerThere(world, end)) {
     end.probes = 0;
     if (peer.vanished) answerWithReset(world, peer);
-  } else if (end.probes === MAX_PROBES) {
+  } else if (end.probes >= probes) {
     giveUp(world, end, listener);
     return;
   } else {
     end.probes++;
-    waitUs = PROBE_EVERY_US;
+    waitUs = intervalUs;
     // A probe is a packet, too: it asks for the way.
     const { neighbour } = end.path!;
     if (neighbour !== null) startCycle(neighbour, world.nowUs);

@@ -20,9 +20,9 @@ export function loseAcknowledgements(world: WorldState, from: number, to: number
   }
 }
 
-/** Who has accepted a connection has heard at once that it stands. */
+/** Who has accepted a connection has heard at once that it stands; a kernel whose program is slow to answer does not wait for it. */
 function isUnacknowledged(world: WorldState, { lastArrivalUs, peer }: End): boolean {
-  if (peer.lastArrivalUs === 0) return false;
+  if (peer.lastArrivalUs === 0 || peer.answeredAfterUs > DELAYED_ACK_MAX_US) return false;
   const answeredAtUs = peer.lastArrivalUs - peer.path!.latencyUs;
   return world.nowUs - lastArrivalUs < DELAYED_ACK_MAX_US && answeredAtUs < lastArrivalUs;
 }

@@ -4,7 +4,6 @@ import type { End, Retransmission, Segment } from '../../../models/network/conne
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { CYCLE_US, cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
 import {
-  DELAYED_ACK_MAX_US,
   firstTimeoutUs,
   MAX_RETRANSMISSIONS,
   QUICK_ACK_AFTER_US,
@@ -54,7 +53,7 @@ function beginWaiting(end: End, segments: Segment[], ackAfterUs: number): void {
 }
 
 /**
- * How long the last segment of this end has waited for its acknowledgement: until the other one spoke, or not at all when segments are
+ * How long the last segment of this end would have waited for its acknowledgement: until the other one spoke, or not at all when segments are
  * rare. Where the other one has nothing to say, as in a replication stream, acknowledgements travel with the next segment but one.
  */
 function acknowledgedAfterUs({ lastArrivalUs, peer }: End, atUs: number): number {
@@ -62,7 +61,7 @@ function acknowledgedAfterUs({ lastArrivalUs, peer }: End, atUs: number): number
   if (sinceLastUs > QUICK_ACK_AFTER_US) return 0;
   const answeredUs = peer.lastArrivalUs - peer.path!.latencyUs;
   if (answeredUs >= lastArrivalUs) return answeredUs - lastArrivalUs;
-  return sinceLastUs > DELAYED_ACK_MAX_US ? 0 : sinceLastUs;
+  return sinceLastUs;
 }
 
 /** Everything sent so far has arrived, so what is sent now does not overtake anything. */

@@ -14,6 +14,7 @@ import {
   settle,
   stopTimers,
 } from '../application.ts';
+import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './listeners.ts';
 import { type Client, type Ioredis, isReader, TIMER, waitFor } from './state.ts';
 
@@ -23,7 +24,7 @@ const GREETING_US = 3800;
 
 export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
-  own.stream = openLine(host, endpoint, own.options.keepAlive);
+  own.stream = openLine(host, endpoint, nodeKeepAlive(own.options.keepAlive));
   own.status = 'connecting';
   if (own.stream === null) onStreamClosed(client, host, 'UNREACHABLE');
   else setTimer(client, host, TIMER.connecting, own.options.connectTimeout || null);

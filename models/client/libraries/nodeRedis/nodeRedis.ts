@@ -5,27 +5,22 @@
  */
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
-import { drawUint32 } from '../../../random.ts';
 import type { OwnRefusal } from '../../refusals.ts';
-import {
-  closeLine,
-  type Endpoint,
-  greet,
-  isSame,
-  type Library,
-  openLine,
-  reject,
-  sendWrite,
-  setTimer,
-  settle,
-  stopTimers,
-} from '../application.ts';
-import { type Delay, delayUs } from '../delays.ts';
+import { type Endpoint, isSame, type Library, reject, setTimer, settle, stopTimers } from '../application.ts';
 import { endpointsOf, hasFlag, toldOf } from '../sentinelReplies.ts';
-import { keepAliveUs, OPTIONS, RECONNECT } from './options.ts';
-import { prepare } from './prepare.ts';
-import { dropReplica, matchReplicas, onReplicaReply, readNext, readsReplicas } from './replicas.ts';
-import { type Client, create, type NodeRedis, type Replica, TIMER } from './state.ts';
+import { OPTIONS } from './options.ts';
+import {
+  attendPeers,
+  createPeer,
+  destroy,
+  disconnect,
+  noteActivity,
+  onConnected,
+  onGreeted,
+  sendCommand,
+  takesPong,
+} from './peers.ts';
+import { type Client, create, type NodeRedis, type Peer, TIMER, type Use } from './state.ts';
 
 /** Time from a survey that failed to the next. */
 const PAUSE_US = 1_000_000;
@@ -39,16 +34,7 @@ function survey(client: Client, host: Host): void {
     own.survey.again = true;
     return;
   }
-  own.survey = {
-    step: 'asking',
-    place: 0,
-    line: null,
-    replies: [],
-    failures: 0,
-    again: false,
-    awaitsListener: false,
-    awaitsMaster: false,
-  };
+  own.survey = { place: 0, replies: [], failures: 0, again: false, awaited: [] };
   beginSurvey(client, host);
 }
 
@@ -70,94 +56,79 @@ function askSentinel(client: Client, host: Host, place: number): void {
     surveyFailed(client, host);
     return;
   }
-  running.step = 'asking';
   running.place = place;
   running.replies.splice(0);
-  prepare(client, host, 'sentinel', endpoint);
-  running.line = openLine(host, endpoint, keepAliveUs(own.options.sentinelClientOptions));
-  if (running.line === null) askSentinel(client, host, place + 1);
-  else setTimer(client, host, TIMER.asking, own.options.sentinelClientOptions.socket.connectTimeout);
+  createPeer(client, host, 'survey', endpoint);
 }
 
-function skipSentinel(client: Client, host: Host): void {
-  const { line, place } = client.own.survey!;
-  stopTimers(client, [TIMER.asking]);
-  closeLine(host, line);
-  askSentinel(client, host, place + 1);
+function askNextSentinel(client: Client, host: Host): void {
+  askSentinel(client, host, client.own.survey!.place + 1);
 }
 
 const QUESTIONS = ['SENTINELS', 'MASTER', 'REPLICAS'];
 
-function onSurveyReply(client: Client, host: Host, reply: Reply): void {
-  const { own, spec } = client;
-  const { line, replies } = own.survey!;
-  const { socketTimeout } = own.options.sentinelClientOptions.socket;
-  setTimer(client, host, TIMER.asking, socketTimeout);
-  if (line!.greetings > 0) {
-    if (--line!.greetings > 0) return;
-    for (const question of QUESTIONS) {
-      host.send(line!.connection, { kind: 'SENTINEL', words: [question, spec.masterName] });
-    }
-    return;
+function putQuestions({ spec }: Client, host: Host, { line }: Peer): void {
+  for (const question of QUESTIONS) {
+    host.send(line!.connection, { kind: 'SENTINEL', words: [question, spec.masterName] });
   }
-  if (reply.kind === 'error') {
-    skipSentinel(client, host);
-    return;
-  }
-  replies.push(reply);
-  if (replies.length < QUESTIONS.length) return;
-  stopTimers(client, [TIMER.asking]);
-  closeLine(host, line);
-  matchConnections(client, host);
+}
+
+function onSurveyReply(client: Client, host: Host, asked: Peer, reply: Message): void {
+  const { replies } = client.own.survey!;
+  replies.push(reply as Reply);
+  if (reply.kind !== 'error' && replies.length < QUESTIONS.length) return;
+  destroy(client, host, asked);
+  if (reply.kind === 'error') askNextSentinel(client, host);
+  else matchConnections(client, host, asked.endpoint);
 }
 
 const UNFIT = ['s_down', 'disconnected', 'failover_in_progress'];
 
 /** A sentinel that does not hold the master for well is no help, and no other one is asked. */
-function matchConnections(client: Client, host: Host): void {
+function matchConnections(client: Client, host: Host, asked: Endpoint): void {
   const { own } = client;
   const running = own.survey!;
   const [sentinels, described, replicas] = running.replies as [Reply, Reply, Reply];
-  const asked = running.line!.endpoint;
-  running.line = null;
   const told = toldOf(described);
   if (told === null || hasFlag(told, UNFIT)) {
     surveyFailed(client, host);
     return;
   }
-  running.step = 'opening';
-  running.awaitsListener = own.listener === null || !isSame(own.listener.endpoint, asked);
-  running.awaitsMaster = !own.isReady || !isSame(own.masterAt!, told.endpoint);
-  if (running.awaitsListener) listenTo(client, host, asked);
-  if (running.awaitsMaster) changeMaster(client, host, told.endpoint);
-  matchReplicas(client, host, endpointsOf(replicas, UNFIT));
+  running.awaited = [
+    ...matchListener(client, host, asked),
+    ...matchMasters(client, host, told.endpoint),
+    ...matchReplicas(client, host, endpointsOf(replicas, UNFIT)),
+  ];
   const known = [...own.seeds, asked, ...endpointsOf(sentinels, UNFIT)];
   own.sentinels = known.filter((each, index) => known.findIndex((other) => isSame(each, other)) === index);
-  endSurveyIfDone(client, host);
+  if (running.awaited.length === 0) endSurvey(client, host);
 }
 
-function endSurveyIfDone(client: Client, host: Host): void {
+/** A survey ends when all that it has opened can be used. */
+function onUsable(client: Client, host: Host, peer: Peer): void {
+  const running = client.own.survey;
+  if (!running?.awaited.includes(peer)) return;
+  running.awaited = running.awaited.filter((other) => other !== peer);
+  if (running.awaited.length === 0) endSurvey(client, host);
+}
+
+function endSurvey(client: Client, host: Host): void {
   const { own } = client;
-  const running = own.survey;
-  if (running?.step !== 'opening' || running.awaitsListener || running.awaitsMaster) return;
-  if (own.replicas.some(({ status }) => status === 'opening')) return;
-  if (running.again) {
+  if (own.survey!.again) {
     beginSurvey(client, host);
     return;
   }
   own.survey = null;
   const isUnderWay =
-    client.subscription !== 0 || [own, ...own.replicas].some(({ sent }) => sent.includes(client.sequence));
+    client.subscription !== 0 || own.peers.some(({ sent }) => sent.includes(client.sequence));
   if (client.isWriting && !isUnderWay) execute(client, host);
 }
 
 function surveyFailed(client: Client, host: Host): void {
   const { own } = client;
   const running = own.survey!;
-  running.awaitsListener = false;
-  running.awaitsMaster = false;
+  running.awaited = [];
   if (++running.failures <= own.options.maxCommandRediscovers) {
-    running.step = 'pausing';
     setTimer(client, host, TIMER.pause, PAUSE_US);
     return;
   }
@@ -170,151 +141,104 @@ function surveyFailed(client: Client, host: Host): void {
 /** `+switch-master` is not among them: the name in the library lacks its plus. */
 const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odown', '+slave-reconf-done'];
 
-function listenTo(client: Client, host: Host, endpoint: Endpoint): void {
-  const { own } = client;
-  closeLine(host, own.listener);
-  own.isListening = false;
-  prepare(client, host, 'sentinel', endpoint);
-  own.listener = openLine(host, endpoint, keepAliveUs(own.options.sentinelClientOptions));
-  if (own.listener === null) listenerLost(client, host, endpoint);
-  else setTimer(client, host, TIMER.listening, own.options.sentinelClientOptions.socket.connectTimeout);
+function matchListener(client: Client, host: Host, asked: Endpoint): Peer[] {
+  const listener = client.own.peers.find(({ use }) => use === 'listener');
+  if (listener !== undefined && isSame(listener.endpoint, asked)) return [];
+  if (listener !== undefined) destroy(client, host, listener);
+  return [createPeer(client, host, 'listener', asked)];
 }
 
-function onListenerMessage(client: Client, host: Host, message: Message): void {
-  const { own } = client;
-  const line = own.listener!;
-  const { socketTimeout } = own.options.sentinelClientOptions.socket;
-  setTimer(client, host, TIMER.listening, socketTimeout);
-  if (message.kind === 'message') {
-    survey(client, host);
-  } else if (line.greetings > 0) {
-    if (--line.greetings === 0) host.send(line.connection, { kind: 'PSUBSCRIBE', patterns: PATTERNS });
-  } else if (!own.isListening) {
-    own.isListening = true;
-    if (own.survey !== null) own.survey.awaitsListener = false;
-    endSurveyIfDone(client, host);
-  }
+function subscribe(_client: Client, host: Host, { line }: Peer): void {
+  host.send(line!.connection, { kind: 'PSUBSCRIBE', patterns: PATTERNS });
+}
+
+function onListenerMessage(client: Client, host: Host, listener: Peer, message: Message): void {
+  if (message.kind === 'message') survey(client, host);
+  else onUsable(client, host, listener);
 }
 
 /** That sentinel is not asked any more until another one names it. */
-function listenerLost(client: Client, host: Host, endpoint: Endpoint): void {
+function listenerLost(client: Client, host: Host, { endpoint }: Peer): void {
   const { own } = client;
-  stopTimers(client, [TIMER.listening]);
-  closeLine(host, own.listener);
-  own.listener = null;
   own.sentinels = own.sentinels.filter((each) => !isSame(each, endpoint));
   restoreSentinels(own);
-  const isAwaited = own.survey?.step === 'opening' && own.survey.awaitsListener;
   survey(client, host);
-  if (isAwaited) surveyFailed(client, host);
 }
 
-// --- The client of the master -----------------------------------------------------------------------------------
+// --- Pools ------------------------------------------------------------------------------------------------------
 
-function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
+function readyAt(pool: readonly Peer[], at: Endpoint): number {
+  return pool.filter(({ status, endpoint }) => status === 'ready' && isSame(endpoint, at)).length;
+}
+
+function createPeers(client: Client, host: Host, use: Use, at: Endpoint, length: number): Peer[] {
+  return Array.from({ length }, () => createPeer(client, host, use, at));
+}
+
+function dismiss(client: Client, host: Host, peer: Peer): void {
+  destroy(client, host, peer);
+  failCommand(client, host, peer, 'CLOSED');
+}
+
+/** The whole pool is replaced, unless one of it is connected to the master. */
+function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
   const { own } = client;
-  closeLine(host, own.master);
-  stopTimers(client, [TIMER.connecting, TIMER.reconnect, TIMER.silence]);
-  own.master = null;
-  own.isReady = false;
-  own.masterAt = endpoint;
-  own.reconnects = 0;
-  flush(client, host, 'CLOSED');
-  prepare(client, host, 'server', endpoint);
-  openMaster(client, host);
+  if (readyAt(own.masters, master) > 0) return [];
+  for (const peer of own.masters) dismiss(client, host, peer);
+  own.masters = createPeers(client, host, 'master', master, own.options.masterPoolSize);
+  return own.masters;
 }
 
-function openMaster(client: Client, host: Host): void {
+/** Right after a failover the old master is among those that are fit: all commands wait for it, writes too. */
+function matchReplicas(client: Client, host: Host, fit: readonly Endpoint[]): Peer[] {
   const { own } = client;
-  own.master = openLine(host, own.masterAt!, keepAliveUs(own.options.nodeClientOptions));
-  if (own.master === null) masterLost(client, host, 'UNREACHABLE');
-  else setTimer(client, host, TIMER.connecting, own.options.nodeClientOptions.socket.connectTimeout);
-}
-
-/** It tries again by itself, but a survey does not wait for that. */
-function masterLost(client: Client, host: Host, why: OwnRefusal): void {
-  endMaster(client, host, why, client.own.options.nodeClientOptions.socket.reconnectStrategy);
-}
-
-/** After a time-out of the socket it tries again only when it is told how. */
-function masterSilent(client: Client, host: Host): void {
-  const { reconnectStrategy } = client.own.options.nodeClientOptions.socket;
-  endMaster(client, host, 'TIMEOUT', reconnectStrategy === RECONNECT ? null : reconnectStrategy);
-}
-
-function endMaster(client: Client, host: Host, why: OwnRefusal, strategy: Delay): void {
-  const { own } = client;
-  const wasReady = own.isReady;
-  stopTimers(client, [TIMER.connecting, TIMER.silence]);
-  closeLine(host, own.master);
-  own.master = null;
-  own.isReady = false;
-  if (wasReady) own.reconnects = 0;
-  const waitUs = delayUs(strategy, own.reconnects++, () => drawUint32(client.luck) / 0x100000000);
-  if (wasReady && waitUs !== null) openMaster(client, host);
-  else setTimer(client, host, TIMER.reconnect, waitUs);
-  flush(client, host, why);
-  if (own.survey?.step === 'opening' && own.survey.awaitsMaster) surveyFailed(client, host);
-}
-
-function onMasterReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const line = own.master!;
-  awaitLife(client, host);
-  if (line.greetings > 0) {
-    if (--line.greetings === 0) masterReady(client, host);
-    return;
+  for (const peer of own.replicas) {
+    if (!fit.some((each) => isSame(each, peer.endpoint))) dismiss(client, host, peer);
   }
-  const sequence = own.sent.shift()!;
-  if (reply.kind === 'error' && reply.text.startsWith('READONLY') && client.isWriting) {
-    retry(client, host, 'READONLY');
-    return;
-  }
-  settle(client, host, sequence, reply);
+  const kept = own.replicas.filter(({ status }) => status !== 'closed');
+  const added = fit.flatMap((at) =>
+    createPeers(client, host, 'replica', at, Math.max(0, own.options.replicaPoolSize - readyAt(kept, at))),
+  );
+  own.replicas = [...kept, ...added];
+  return added;
 }
 
-function masterReady(client: Client, host: Host): void {
-  const { own } = client;
-  own.isReady = true;
-  client.connectedTo = `${own.masterAt!.host}:${own.masterAt!.port}`;
-  if (own.survey === null) return;
-  own.survey.awaitsMaster = false;
-  endSurveyIfDone(client, host);
-}
+// --- Commands ---------------------------------------------------------------------------------------------------
 
-function replicaLost(client: Client, host: Host, replica: Replica, why: OwnRefusal): void {
-  const isAwaited = replica.status === 'opening' && client.own.survey?.step === 'opening';
-  dropReplica(client, host, replica, why);
-  if (isAwaited) surveyFailed(client, host);
+/** In turn; a command for the master keeps its place in the pool when it is sent again. */
+function nextPeer({ own, task, sequence }: Client): Peer | 'NOREPLICA' | undefined {
+  const { replicaPoolSize, masterPoolSize, reserveClient } = own.options;
+  if (replicaPoolSize === 0 || task.command !== 'GET')
+    return own.masters[reserveClient ? 0 : sequence % masterPoolSize];
+  if (own.turn >= own.replicas.length) own.turn = 0;
+  return own.replicas[own.turn++] ?? 'NOREPLICA';
 }
-
-function awaitLife(client: Client, host: Host): void {
-  const { socketTimeout } = client.own.options.nodeClientOptions.socket;
-  if (socketTimeout !== null) setTimer(client, host, TIMER.silence, socketTimeout);
-}
-
-// --- Writes -----------------------------------------------------------------------------------------------------
 
 function execute(client: Client, host: Host): void {
   const { own } = client;
   if (own.survey !== null) return;
-  if (readsReplicas(client) ? !readNext(client, host) : !own.isReady) {
-    survey(client, host);
-    return;
+  const peer = nextPeer(client);
+  if (peer === 'NOREPLICA') reject(client, host, peer);
+  else if (peer?.status !== 'ready') survey(client, host);
+  else {
+    sendCommand(client, host, peer);
+    const { timeout, rejectInFlight } = own.options.commandOptions;
+    if (rejectInFlight) setTimer(client, host, TIMER.command, timeout || null);
   }
-  if (!readsReplicas(client)) {
-    sendWrite(client, host, own.master!.connection, client.sequence);
-    own.sent.push(client.sequence);
-    awaitLife(client, host);
-  }
-  const { timeout, rejectInFlight } = own.options.commandOptions;
-  if (rejectInFlight) setTimer(client, host, TIMER.command, timeout || null);
 }
 
-/** What the master has not answered fails, and the command under way is sent again after a survey. */
-function flush(client: Client, host: Host, why: OwnRefusal): void {
-  const isUnderWay = client.own.sent.splice(0).includes(client.sequence);
-  if (isUnderWay && client.isWriting) retry(client, host, why);
+function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): void {
+  const sequence = sent.shift()!;
+  const isRefused = reply.kind === 'error' && reply.text.startsWith('READONLY');
+  if (isRefused && client.isWriting) retry(client, host, 'READONLY');
+  else settle(client, host, sequence, reply as Reply);
+}
+
+/** What the master has not answered is sent again after a survey; a read from a replica just fails. */
+function failCommand(client: Client, host: Host, { use, sent }: Peer, why: OwnRefusal): void {
+  if (!sent.splice(0).includes(client.sequence) || !client.isWriting) return;
+  if (use === 'master') retry(client, host, why);
+  else reject(client, host, why);
 }
 
 function retry(client: Client, host: Host, why: OwnRefusal | string): void {
@@ -325,28 +249,31 @@ function retry(client: Client, host: Host, why: OwnRefusal | string): void {
 
 // --- What it hears ----------------------------------------------------------------------------------------------
 
-type Use = 'survey' | 'listener' | 'master';
-
-function useOf({ survey: running, listener, master }: NodeRedis, connection: ConnectionId): Use | null {
-  if (master?.connection === connection) return 'master';
-  if (listener?.connection === connection) return 'listener';
-  return running?.line?.connection === connection ? 'survey' : null;
+interface Handlers {
+  ready(client: Client, host: Host, peer: Peer): void;
+  message(client: Client, host: Host, peer: Peer, message: Message): void;
+  lost(client: Client, host: Host, peer: Peer, why: OwnRefusal): void;
 }
 
-const replicaOf = ({ replicas }: NodeRedis, connection: ConnectionId) =>
-  replicas.find(({ line }) => line.connection === connection);
+const SERVER: Handlers = { ready: onUsable, message: onReply, lost: failCommand };
 
-const ON_LOST: Readonly<Record<Use, (client: Client, host: Host, why: OwnRefusal) => void>> = {
-  survey: skipSentinel,
-  listener: (client, host) => listenerLost(client, host, client.own.listener!.endpoint),
-  master: masterLost,
+const ON: Readonly<Record<Use, Handlers>> = {
+  survey: { ready: putQuestions, message: onSurveyReply, lost: askNextSentinel },
+  listener: { ready: subscribe, message: onListenerMessage, lost: listenerLost },
+  master: SERVER,
+  replica: SERVER,
 };
 
-const ON_MESSAGE: Readonly<Record<Use, (client: Client, host: Host, message: Message) => void>> = {
-  survey: (client, host, message) => onSurveyReply(client, host, message as Reply),
-  listener: onListenerMessage,
-  master: (client, host, message) => onMasterReply(client, host, message as Reply),
-};
+function peerOf({ own }: Client, connection: ConnectionId): Peer | undefined {
+  return own.peers.find(({ line }) => line?.connection === connection);
+}
+
+/** A survey does not wait for another attempt. */
+function lose(client: Client, host: Host, peer: Peer, why: OwnRefusal): void {
+  disconnect(client, host, peer, why === 'TIMEOUT' && peer.status !== 'connecting');
+  ON[peer.use].lost(client, host, peer, why);
+  if (client.own.survey?.awaited.includes(peer)) surveyFailed(client, host);
+}
 
 export const nodeRedis: Library<NodeRedis> = {
   versions: { '6.4': OPTIONS },
@@ -363,55 +290,41 @@ export const nodeRedis: Library<NodeRedis> = {
   },
 
   connected(client, host, connection) {
-    const { own, spec } = client;
-    const { socketTimeout } = own.options.sentinelClientOptions.socket;
-    const use = useOf(own, connection);
-    if (use === 'master') {
-      stopTimers(client, [TIMER.connecting]);
-      greet(host, own.master!, spec);
-      awaitLife(client, host);
-    } else if (use === 'listener') {
-      greet(host, own.listener!, spec.sentinels[0]!);
-      setTimer(client, host, TIMER.listening, socketTimeout);
-    } else if (use === 'survey') {
-      greet(host, own.survey!.line!, spec.sentinels[0]!);
-      setTimer(client, host, TIMER.asking, socketTimeout);
-    } else {
-      const replica = replicaOf(own, connection);
-      if (replica !== undefined) greet(host, replica.line, spec);
-    }
+    const peer = peerOf(client, connection);
+    if (peer !== undefined) onConnected(client, host, peer);
   },
 
   lost(client, host, connection, why) {
-    const use = useOf(client.own, connection);
-    const replica = replicaOf(client.own, connection);
-    if (use !== null) ON_LOST[use](client, host, why);
-    else if (replica !== undefined) replicaLost(client, host, replica, why);
+    const peer = peerOf(client, connection);
+    if (peer !== undefined) lose(client, host, peer, why);
   },
 
   receive(client, host, connection, message) {
-    const use = useOf(client.own, connection);
-    const replica = replicaOf(client.own, connection);
-    if (use !== null) ON_MESSAGE[use](client, host, message);
-    else if (replica !== undefined && onReplicaReply(client, host, replica, message as Reply))
-      endSurveyIfDone(client, host);
+    const peer = peerOf(client, connection);
+    if (peer === undefined) return;
+    noteActivity(client, host, peer);
+    if (peer.status === 'greeting') {
+      if (onGreeted(client, host, peer)) ON[peer.use].ready(client, host, peer);
+    } else if (message.kind === 'message' || !takesPong(client, host, peer)) {
+      ON[peer.use].message(client, host, peer, message);
+    }
+  },
+
+  listened(client, host) {
+    const peer = peerOf(client, client.subscription);
+    if (peer !== undefined) noteActivity(client, host, peer);
   },
 
   timers: [
     beginSurvey,
-    skipSentinel,
-    (client, host) => ON_LOST.listener(client, host, 'TIMEOUT'),
-    (client, host) => masterLost(client, host, 'TIMEOUT'),
-    openMaster,
-    masterSilent,
+    (client, host) => {
+      const late = attendPeers(client, host);
+      if (late !== undefined) lose(client, host, late, late.line === null ? 'UNREACHABLE' : 'TIMEOUT');
+    },
     (client, host) => settle(client, host, client.sequence, 'TIMEOUT'),
     (client, host) => {
       survey(client, host);
       scanLater(client, host);
-    },
-    (client, host) => {
-      for (const replica of client.own.replicas)
-        if (replica.status === 'opening') replicaLost(client, host, replica, 'TIMEOUT');
     },
   ],
 };

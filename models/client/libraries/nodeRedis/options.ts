@@ -1,6 +1,6 @@
 /** The options of `createSentinel`, and their defaults. */
 import { delay } from '../delays.ts';
-import { count, flag, inert, milliseconds, type OptionsOf } from '../options.ts';
+import { count, flag, inert, milliseconds, wholeWithin } from '../options.ts';
 
 export const RECONNECT = '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
 
@@ -13,14 +13,17 @@ const CLIENT = {
     keepAliveInitialDelay: milliseconds(30_000),
     noDelay: inert,
   },
+  pingInterval: milliseconds(0),
   name: inert,
   database: inert,
-  pingInterval: inert,
   disableClientInfo: inert,
   disableOfflineQueue: inert,
   commandsQueueMaxLength: inert,
   RESP: inert,
 };
+
+/** Each connection of a pool is played. */
+const LARGEST_POOL = 1000;
 
 /** What `createSentinel` takes. */
 export const OPTIONS = {
@@ -29,15 +32,10 @@ export const OPTIONS = {
   commandOptions: { timeout: milliseconds(5000), rejectInFlight: flag(false) },
   nodeClientOptions: CLIENT,
   sentinelClientOptions: CLIENT,
-  masterPoolSize: inert,
+  masterPoolSize: wholeWithin(1, LARGEST_POOL, count(1)),
   /** More than 0: commands that only read go to replicas. */
-  replicaPoolSize: count(0),
-  reserveClient: inert,
+  replicaPoolSize: wholeWithin(0, LARGEST_POOL, count(0)),
+  reserveClient: flag(false),
   passthroughClientErrorEvents: inert,
   RESP: inert,
 };
-
-/** How long a connection may be silent before the kernel asks whether the other side is there; 0: for ever. */
-export function keepAliveUs({ socket }: OptionsOf<typeof CLIENT>): number {
-  return socket.keepAlive ? socket.keepAliveInitialDelay : 0;
-}

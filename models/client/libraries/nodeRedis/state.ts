@@ -7,43 +7,43 @@ import { OPTIONS } from './options.ts';
 export const TIMER = {
   /** The next survey after one that failed. */
   pause: 0,
-  /** The sentinel that is asked has not accepted in time, or has been silent for too long. */
-  asking: 1,
-  /** The same of the sentinel that is listened to. */
-  listening: 2,
-  /** The master has not accepted in time. */
-  connecting: 3,
-  /** The next attempt to connect to the master. */
-  reconnect: 4,
-  /** Nothing has come from the master or gone to it for `socketTimeout`. */
-  silence: 5,
-  command: 6,
-  scan: 7,
-  /** A replica has not accepted in time. */
-  replicas: 8,
+  /** What is due first on some connection. */
+  peers: 1,
+  command: 2,
+  scan: 3,
 } as const;
 
-/** A survey of the cluster; `opening`: the connections that it found missing are being made. */
+/** `survey`: the sentinel that is asked; `listener`: the one whose announcements are heard. */
+export type Use = 'survey' | 'listener' | 'master' | 'replica';
+
+/** A client object, which keeps its address while it reconnects. */
+export interface Peer {
+  readonly use: Use;
+  readonly endpoint: Endpoint;
+  /** `host:port`. */
+  readonly address: string;
+  line: Line | null;
+  /** `away`: it will connect again; `closed`: never. */
+  status: 'connecting' | 'greeting' | 'ready' | 'away' | 'closed';
+  reconnects: number;
+  /** Numbers of the commands that it has not answered, oldest first. */
+  readonly sent: number[];
+  /** The end of `connectTimeout`, of `socketTimeout`, or of the time that it is away. */
+  dueUs: number;
+  pingUs: number;
+}
+
+/** A survey of the cluster. */
 export interface Survey {
-  step: 'asking' | 'opening' | 'pausing';
   /** The place of the sentinel that is asked. */
   place: number;
-  line: Line | null;
   readonly replies: Reply[];
   /** So many have failed in a row. */
   failures: number;
   /** Something was announced meanwhile: one more is due. */
   again: boolean;
-  awaitsListener: boolean;
-  awaitsMaster: boolean;
-}
-
-/** A connection for commands that only read. */
-export interface Replica {
-  readonly line: Line;
-  status: 'opening' | 'ready' | 'gone';
-  /** Numbers of the reads that it has not answered, oldest first. */
-  readonly sent: number[];
+  /** The connections that it found missing, while they are being made. */
+  awaited: Peer[];
 }
 
 export interface NodeRedis {
@@ -53,21 +53,15 @@ export interface NodeRedis {
   preparedFor: string;
   sentinels: Endpoint[];
   survey: Survey | null;
-  /** The connection to the sentinel whose announcements are heard. */
-  listener: Line | null;
-  isListening: boolean;
-  /** The client of the master keeps its address while it reconnects. */
-  masterAt: Endpoint | null;
-  master: Line | null;
-  isReady: boolean;
-  reconnects: number;
+  /** All that are not closed. */
+  peers: Peer[];
+  /** The pools, in which a closed one keeps its place until a survey replaces it. */
+  masters: Peer[];
+  replicas: Peer[];
+  /** Whose turn it is among the replicas. */
+  turn: number;
   /** How often the command under way was sent in vain. */
   failures: number;
-  /** Numbers of the writes that the master has not answered, oldest first. */
-  readonly sent: number[];
-  replicas: Replica[];
-  /** Whose turn it is. */
-  turn: number;
 }
 
 export type Client = Application<NodeRedis>;
@@ -80,15 +74,10 @@ export function create({ options, sentinels }: ApplicationSpec): NodeRedis {
     preparedFor: '',
     sentinels: [...seeds],
     survey: null,
-    listener: null,
-    isListening: false,
-    masterAt: null,
-    master: null,
-    isReady: false,
-    reconnects: 0,
-    failures: 0,
-    sent: [],
+    peers: [],
+    masters: [],
     replicas: [],
     turn: 0,
+    failures: 0,
   };
 }

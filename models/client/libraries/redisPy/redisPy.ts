@@ -3,12 +3,12 @@
  * stays open, and waits as long as `socket_timeout` lets it, which is for ever by default. What fails is raised; the next call
  * looks for the master anew.
  */
-import type { Reply } from '../../commands.ts';
-import type { ConnectionId, Host } from '../../process.ts';
-import { drawBelow } from '../../random.ts';
-import { authenticate } from '../authenticate.ts';
-import { errorKind, type OwnRefusal } from '../refusals.ts';
-import type { SentinelAddress } from '../state.ts';
+import type { Reply } from '../../../commands.ts';
+import type { ConnectionId, Host } from '../../../process.ts';
+import { drawBelow } from '../../../random.ts';
+import { authenticate } from '../../authenticate.ts';
+import { errorKind, type OwnRefusal } from '../../refusals.ts';
+import type { SentinelAddress } from '../../state.ts';
 import {
   type Application,
   type ApplicationSpec,
@@ -23,42 +23,13 @@ import {
   sendWrite,
   setTimer,
   stopTimers,
-} from './application.ts';
-import { count, flag, inert, type OptionsOf, optionsInForce, seconds, words } from './options.ts';
-import { allTold, endpointsOf, hasFlag } from './sentinelReplies.ts';
+} from '../application.ts';
+import { optionsInForce } from '../options.ts';
+import { allTold, endpointsOf, hasFlag } from '../sentinelReplies.ts';
+import { OPTIONS, type TimeOuts, timeOuts } from './options.ts';
+import { backoffUs, NO_RETRY, type Retry } from './retry.ts';
 
-const SOCKET = {
-  socket_timeout: seconds(null),
-  socket_connect_timeout: seconds(null),
-  socket_keepalive: inert,
-  socket_keepalive_options: inert,
-};
-
-const CONNECTION = {
-  ...SOCKET,
-  retry_on_timeout: flag(false),
-  retry_on_error: words(['ConnectionError', 'TimeoutError']),
-  db: inert,
-  client_name: inert,
-  decode_responses: inert,
-  encoding: inert,
-  health_check_interval: inert,
-  max_connections: inert,
-};
-
-/** What `Sentinel()`, `master_for()` and `slave_for()` are called with, by keyword. */
-const OPTIONS = {
-  sentinel: { ...CONNECTION, min_other_sentinels: count(0), sentinel_kwargs: SOCKET },
-  master_for: CONNECTION,
-  slave_for: CONNECTION,
-};
-
-const TIMER = { blocked: 0 } as const;
-
-interface TimeOuts {
-  readonly connectUs: number | null;
-  readonly replyUs: number | null;
-}
+const TIMER = { blocked: 0, backoff: 1 } as const;
 
 interface Sentinel {
   readonly address: SentinelAddress;
@@ -71,7 +42,7 @@ interface RedisPy {
   readonly toMaster: TimeOuts;
   readonly fewestOthers: number;
   /** How often a failed step is tried again, and after which failures a command is. */
-  readonly retries: number;
+  readonly retry: Retry;
   readonly retriedAfter: readonly string[];
   /** The one that last named the master comes first. */
   readonly sentinels: Sentinel[];
@@ -85,6 +56,8 @@ interface RedisPy {
   replicas: Endpoint[];
   turn: number;
   master: Line | null;
+  /** Whom it connects to after a backoff; null: it asks first. */
+  retriesAt: Endpoint | null;
   /** Failures so far of this connection attempt, of the whole way to the master, and of this command. */
   connectFailures: number;
   searchFailures: number;
@@ -92,11 +65,6 @@ interface RedisPy {
 }
 
 type Client = Application<RedisPy>;
-
-function timeOuts(socket: OptionsOf<typeof SOCKET>): TimeOuts {
-  const { socket_timeout, socket_connect_timeout } = socket;
-  return { connectUs: socket_connect_timeout || socket_timeout, replyUs: socket_timeout };
-}
 
 /** What `Sentinel()` gets holds for the connections to sentinels and, unless `master_for()` says otherwise, to the master. */
 function create({ options, sentinels, task }: ApplicationSpec): RedisPy {
@@ -114,7 +82,7 @@ function create({ options, sentinels, task }: ApplicationSpec): RedisPy {
     toSentinels: timeOuts(ownWay ? sentinel.sentinel_kwargs : sentinel),
     toMaster: timeOuts(master_for),
     fewestOthers: sentinel.min_other_sentinels,
-    retries: retriedAfter.length > 0 ? 1 : 0,
+    retry: retriedAfter.length > 0 ? master_for.retry : NO_RETRY,
     retriedAfter,
     sentinels: sentinels.map((address) => ({ address, line: null })),
     step: 'nothing',
@@ -123,6 +91,7 @@ function create({ options, sentinels, task }: ApplicationSpec): RedisPy {
     replicas: [],
     turn: -1,
     master: null,
+    retriesAt: null,
     connectFailures: 0,
     searchFailures: 0,
     commandFailures: 0,
@@ -159,7 +128,7 @@ function ask(client: Client, host: Host, place: number): void {
     question(client, host, sentinel.line);
     return;
   }
-  sentinel.line = openLine(host, sentinel.address);
+  sentinel.line = openLine(host, sentinel.address, own.toSentinels.keepAlive);
   if (sentinel.line === null) ask(client, host, place + 1);
   else block(client, host, 'sentinel', own.toSentinels.connectUs);
 }
@@ -225,7 +194,7 @@ function onMasters(client: Client, host: Host, reply: Reply): void {
 
 function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
-  own.master = openLine(host, endpoint);
+  own.master = openLine(host, endpoint, own.toMaster.keepAlive);
   if (own.master === null) searchFailed(client, host, 'UNREACHABLE');
   else block(client, host, 'master', own.toMaster.connectUs);
 }
@@ -237,13 +206,33 @@ function connectFailed(client: Client, host: Host, why: OwnRefusal): void {
   drop(client, host);
   const next = why === 'TIMEOUT' ? undefined : own.replicas.shift();
   if (next !== undefined) connectTo(client, host, next);
-  else if (why === 'TIMEOUT' && ++own.connectFailures <= own.retries) connectTo(client, host, endpoint);
+  else if (why === 'TIMEOUT' && ++own.connectFailures <= own.retry.retries)
+    backOff(client, host, own.connectFailures, endpoint);
   else searchFailed(client, host, why);
 }
 
+/** The search for a command that is sent again is a part of that attempt. */
 function searchFailed(client: Client, host: Host, why: OwnRefusal): void {
-  if (++client.own.searchFailures <= client.own.retries) search(client, host);
+  const { own } = client;
+  if (++own.searchFailures <= own.retry.retries) backOff(client, host, own.searchFailures, null);
+  else if (own.commandFailures > 0) commandFailed(client, host, why);
   else raise(client, host, why);
+}
+
+/** Without a backoff, too, no attempt follows another at once. */
+const RAISING_US = 50;
+
+function backOff(client: Client, host: Host, failures: number, retriesAt: Endpoint | null): void {
+  const sleepUs = backoffUs(client.own.retry, failures, client.luck);
+  client.own.retriesAt = retriesAt;
+  block(client, host, 'nothing', null);
+  setTimer(client, host, TIMER.backoff, Math.max(RAISING_US, sleepUs));
+}
+
+function tryAgain(client: Client, host: Host): void {
+  const { retriesAt } = client.own;
+  if (retriesAt === null) search(client, host);
+  else connectTo(client, host, retriesAt);
 }
 
 function send(client: Client, host: Host): void {
@@ -263,6 +252,9 @@ function onConnected(client: Client, host: Host): void {
 /** What ends the connection, and the library's own word for it, as `retry_on_error` takes it. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   TIMEOUT: 'TimeoutError',
+  NOMASTER: 'ConnectionError',
+  REFUSED: 'ConnectionError',
+  UNREACHABLE: 'ConnectionError',
   CLOSED: 'ConnectionError',
   READONLY: 'ConnectionError',
   LOADING: 'ConnectionError',
@@ -273,9 +265,9 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 function commandFailed(client: Client, host: Host, why: OwnRefusal | string): void {
   const { own } = client;
   drop(client, host);
-  if (own.retriedAfter.includes(EXCEPTIONS[why]!) && ++own.commandFailures <= own.retries) {
+  if (own.retriedAfter.includes(EXCEPTIONS[why]!) && ++own.commandFailures <= own.retry.retries) {
     own.searchFailures = 0;
-    search(client, host);
+    backOff(client, host, own.commandFailures, null);
   } else {
     raise(client, host, why);
   }
@@ -368,5 +360,5 @@ export const redisPy: Library<RedisPy> = {
   /** `listen()` waits for the next message as any call waits for its reply. */
   listened: (client, host) => block(client, host, 'reply', client.own.toMaster.replyUs),
 
-  timers: [(client, host) => stepFailed(client, host, 'TIMEOUT')],
+  timers: [(client, host) => stepFailed(client, host, 'TIMEOUT'), tryAgain],
 };
