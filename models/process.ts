@@ -102,7 +102,7 @@ export interface Behaviour<Spec, State, Disk> {
   wake(state: State, host: Host): void;
   /**
    * The process goes on after it was stopped (SIGSTOP) at `stoppedAtUs`. Called before its queued input.
-   * Timers that came due meanwhile run once, late, after that input (S-TIMER-6).
+   * Timers that came due meanwhile run once, late, before that input (S-TIMER-6).
    */
   resumed(state: State, host: Host, stoppedAtUs: number): void;
   /** The machine's wall clock was set. Only a process that computes ahead when its timers act needs to know. */

@@ -199,6 +199,7 @@ function createState(spec: RedisSpec, disk: RedisDisk, host: Host): RedisState {
       loopsPerSecond: loopsPerSecond(config.hz),
       replicationLoops: 0,
       dueLoops: 0,
+      resumedLoops: -1,
     },
     shutdown: { phase: 'none', save: null, now: false, force: false, deadlineWallUs: 0, clients: [] },
     pauses: { clientUs: 0, clientAll: false, shutdownUs: 0, failoverUs: 0 },

@@ -88,7 +88,8 @@ export function reschedule(state: RedisState, host: Host): void {
   passTicks(state, host.nowUs);
   state.persistence.dirtyMark = nextDirtyMark(state);
   const cron = state.cron;
-  cron.dueLoops = state.literalCron ? cron.loops : nextDueLoops(state, host);
+  const isLiteral = state.literalCron || cron.loops === cron.resumedLoops;
+  cron.dueLoops = isLiteral ? cron.loops : nextDueLoops(state, host);
   host.wakeAt(Math.min(tickDueUs(state), transferDueUs(state)));
 }
 

@@ -142,6 +142,7 @@ export const redisBehaviour: Behaviour<RedisSpec, RedisState, RedisDisk> = {
     if (state.load === null) {
       host.stall(drawFrom(host.stream('resume'), state.machine.resumeUs));
       delayTick(state, host.nowUs);
+      state.cron.resumedLoops = state.cron.loops;
     } else {
       delayLoad(state.load, host.nowUs - stoppedAtUs);
     }

@@ -203,6 +203,8 @@ export interface Cron {
   replicationLoops: number;
   /** The tick that was asked for, as its number. */
   dueLoops: number;
+  /** The tick that follows the last SIGCONT; it comes before input of its instant, which a folded one would not (S-TIMER-6). */
+  resumedLoops: number;
 }
 
 export interface Shutdown {

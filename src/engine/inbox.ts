@@ -28,6 +28,14 @@ export function queueStimulus(target: Process, stimulus: Stimulus, nowUs: number
   if (nowUs - target.wokenUs <= WAKING_US) target.turn++;
 }
 
+/** SIGCONT ends the wait for input with nothing in hand (EINTR): signals are handled, then timers, and input in the next turn (S-TIMER-6). */
+export function interruptWait(target: Process): void {
+  const later = target.inbox.splice(target.turn);
+  target.inbox.push(...later.filter(({ kind }) => kind === 'signal'));
+  target.turn = target.inbox.length;
+  for (const stimulus of later) if (stimulus.kind !== 'signal') target.inbox.push(stimulus);
+}
+
 /** What one read does not take waits for the next turn, unless the connection ends in this one. */
 export function leaveUnread(
   { inbox, turn }: Process,

@@ -1,8 +1,10 @@
 /** The lives of processes: how each starts, stops, goes on and ends. */
+
 import { bitsOf, type Range, within } from '../../models/random.ts';
 import { closeAll, endLife } from './endOfLife.ts';
 import type { EventLoops } from './eventLoops.ts';
 import { enqueue } from './eventQueue.ts';
+import { interruptWait } from './inbox.ts';
 import type { Program } from './program.ts';
 import type { WorldAccess } from './worldHost.ts';
 import type { Process } from './worldState.ts';
@@ -91,7 +93,7 @@ export class Lives {
     this.loops.begin(process, target);
     this.programs[process]!.behaviour.resumed(target.state, this.loops.host, target.stoppedAtUs);
     this.loops.end(process, target);
-    target.turn = target.inbox.length;
+    interruptWait(target);
     this.loops.drain(process, target);
   }
 

@@ -49,7 +49,7 @@ test('a wake comes once, at its time, after the deliveries of that microsecond',
   expect(seenBy(world, 1).slice(2)).toEqual(['2100 PING same instant', '2100 wake']);
 });
 
-test('a wake that came due while the process was stopped comes once, late, after the queued input', () => {
+test('a wake that came due while the process was stopped comes once, late, before the queued input (S-TIMER-6)', () => {
   const world = probeWorld();
   const connection = connect(world, 0, 1);
   world.runUntil(2000);
@@ -61,8 +61,8 @@ test('a wake that came due while the process was stopped comes once, late, after
   world.runUntil(10_000);
   expect(seenBy(world, 1).slice(2)).toEqual([
     '9000 resumed, stopped at 2000',
-    '9000 PING queued',
     '9000 wake',
+    '9000 PING queued',
   ]);
 });
 
