@@ -7,11 +7,11 @@ import { blankUser, type Permissions, type User } from './user.ts';
 export interface Surroundings {
   /** Of a user of whom nothing was said. */
   readonly channels: readonly string[];
-  /** Whether it has a command or category that 7.0.15 has not. */
-  knows(word: string): boolean;
+  /** Whether it has a command or category; null: as a server of 7.0.15. */
+  knows(word: string): boolean | null;
 }
 
-const USUAL: Surroundings = { channels: [], knows: () => false };
+const USUAL: Surroundings = { channels: [], knows: () => null };
 
 export const UNKNOWN_COMMAND = 'Unknown command or category name in ACL';
 const SYNTAX = 'Syntax error';
@@ -34,22 +34,36 @@ const SAME: Readonly<Record<string, string>> = {
   nocommands: '-@all',
 };
 
-/** The subcommands of a server that Sentinels and operators need, where a command has some. */
+/** The commands of 7.0.15 that have subcommands; each of them has `help` too. */
 const SUBCOMMANDS: Readonly<Record<string, string>> = {
-  CONFIG: 'get set rewrite resetstat help',
-  SCRIPT: 'debug exists flush load kill help',
-  CLIENT:
-    'caching getname getredir help id info kill list no-evict pause reply setname tracking trackinginfo unblock unpause',
+  acl: 'cat deluser dryrun genpass getuser list load log save setuser users whoami',
+  client: `caching getname getredir id info kill list no-evict pause reply setname tracking trackinginfo unblock
+    unpause`,
+  cluster: `addslots addslotsrange bumpepoch count-failure-reports countkeysinslot delslots delslotsrange failover
+    flushslots forget getkeysinslot info keyslot links meet myid nodes replicas replicate reset saveconfig
+    set-config-epoch setslot shards slaves slots`,
+  command: 'count docs getkeys getkeysandflags info list',
+  config: 'get resetstat rewrite set',
+  function: 'delete dump flush kill list load restore stats',
+  latency: 'doctor graph histogram history latest reset',
+  memory: 'doctor malloc-stats purge stats usage',
+  module: 'list load loadex unload',
+  object: 'encoding freq idletime refcount',
+  pubsub: 'channels numpat numsub shardchannels shardnumsub',
+  script: 'debug exists flush kill load',
+  slowlog: 'get len reset',
+  xgroup: 'create createconsumer delconsumer destroy setid',
+  xinfo: 'consumers groups stream',
 };
 
 /** Whether Redis 7.0.15 has what a rule names; any first argument may follow a command without subcommands. */
 function isKnown(sign: string, target: string): boolean {
   if (target.startsWith('@')) return isCategory(target.slice(1));
   const [name = '', sub, ...rest] = target.split('|');
-  const known = SUBCOMMANDS[name.toUpperCase()];
-  if (rest.length > 0 || commandOf(new Map(), name) === null) return name === 'sentinel';
+  if (rest.length > 0 || commandOf(new Map(), name) === null) return false;
   if (sub === undefined) return true;
-  return known === undefined ? sign === '+' : known.split(' ').includes(sub);
+  const known = SUBCOMMANDS[name];
+  return known === undefined ? sign === '+' : sub === 'help' || known.split(/\s+/).includes(sub);
 }
 
 function setCommand(before: Permissions, rule: string): Permissions {
@@ -175,7 +189,7 @@ function isUnderstood(rule: string, { knows }: Surroundings): boolean {
   return parts
     .map((part) => part.toLowerCase())
     .filter((part) => /^[+-]/.test(part))
-    .every((part) => isKnown(part[0]!, part.slice(1)) || knows(part.slice(1)));
+    .every((part) => knows(part.slice(1)) ?? isKnown(part[0]!, part.slice(1)));
 }
 
 /** A user by its rules, or Redis's error with the place of the rule among them. */

@@ -10,6 +10,7 @@ import type { Image } from '../containers/image.ts';
 import { readServerCall } from '../containers/serverCall.ts';
 import type { Surroundings } from '../containers/serverFiles.ts';
 import { startContainers } from '../containers/start.ts';
+import { reportBoundElsewhere } from './boundElsewhere.ts';
 import { containerOf } from './containers.ts';
 import { noteOnEachMachine } from './eachMachine.ts';
 import type { SaidCommands } from './extension.ts';
@@ -206,6 +207,7 @@ function collect(
     }
     found.placed.push({ node: name, port: node.port, place, announced: node.announced });
     found.origins.set(name, node.origin);
+    reportBoundElsewhere(node.named(name), place, project, own);
     if (node.kind === 'redis') {
       const draft = redisWithHosts(node.named(name), extraHosts);
       const told = start.findsMaster ? { told: 'by-sentinels' as const } : {};

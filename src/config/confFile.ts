@@ -27,6 +27,8 @@ export interface FileView {
   expand(pattern: string): readonly string[];
 }
 
+export const TRAILING_COMMENT = 'Redis has no comments at the end of a line: put it on a line of its own';
+
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
 function isBlank(character: string | undefined): boolean {

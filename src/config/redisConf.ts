@@ -9,18 +9,18 @@ import {
 } from '../../models/redis/directives.ts';
 import { MISSED } from '../../models/redis/directiveTableUnmodelled.ts';
 import type { ServerVersion } from '../containers/image.ts';
-import type { ConfLine } from './confFile.ts';
+import { checkBind } from './bind.ts';
+import { type ConfLine, TRAILING_COMMENT } from './confFile.ts';
 import type { Position } from './diagnostic.ts';
 import { suggestion } from './nearest.ts';
-import { addError, addNote, type Problems } from './problems.ts';
-import { applyUsers } from './users.ts';
-import { isFrom, setDefaults } from './versions.ts';
-import { broughtBy, knows, usualName } from './versionWords.ts';
+import { addError, addNote, addWarning, type Problems } from './problems.ts';
+import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
+import { applyUsers, type Reader } from './users.ts';
+import { isFrom, leavesToModules, setDefaults } from './versions.ts';
+import { broughtBy, knows, usualName, usualValue } from './versionWords.ts';
 
 /** The line that set a directive last, by the directive's main name; others under `user <name>` and `rename-command <COMMAND>`. */
 export type Places = Map<string, ConfLine>;
-
-const TRAILING_COMMENT = 'Redis has no comments at the end of a line: put it on a line of its own';
 
 /** A directive of a later version may have an older name. */
 function hintForName(name: string): string {
@@ -74,10 +74,13 @@ function applyLine(
   places: Places,
   version: ServerVersion | undefined,
 ): string | null {
-  const [written, ...args] = line.words.map((word) => word.text) as [string, ...string[]];
+  const [written, ...values] = line.words.map((word) => word.text) as [string, ...string[]];
   const isKnown = knows(version, 'redis.conf', written.toLowerCase());
   if (isKnown === false) return BAD_DIRECTIVE;
   const name = usualName(written.toLowerCase());
+  // `save` alone is `save ""`.
+  const args =
+    name === 'save' && values.length === 0 ? [''] : values.map((each) => usualValue(version, name, each));
   // Later than what is simulated: remembered, without effect.
   if (isKnown === true && canonicalDirective(name) === null) {
     config.unmodelled[name] = args.join(' ');
@@ -93,6 +96,43 @@ function applyLine(
   if (error === null && directive !== null)
     places.set(directive === 'rename-command' ? `${directive} ${args[0]!.toUpperCase()}` : directive, line);
   return error;
+}
+
+const NO_MODULE =
+  'Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
+
+/** Whether the server puts the line aside for a module to take. */
+function isForModule({ words }: ConfLine, version: ServerVersion | undefined): boolean {
+  const name = words[0]!.text.toLowerCase();
+  const isKnown =
+    knows(version, 'redis.conf', name) ?? (name === 'sentinel' || canonicalDirective(name) !== null);
+  return !isKnown && words.length > 1 && leavesToModules(version, name);
+}
+
+/** A server ends where no module takes the line. A Sentinel loads none, and never looks at it again. */
+function reportForModule(
+  line: ConfLine,
+  { isSentinel }: Reader,
+  hasModules: boolean,
+  problems: Problems,
+): void {
+  const name = line.words[0]!.text;
+  const details = { found: line.text, hint: hintFor(line, BAD_DIRECTIVE) };
+  if (isSentinel) {
+    const isOwn = SENTINEL_DIRECTIVES.includes(name.toLowerCase());
+    const hint = isOwn ? `write sentinel before it: sentinel ${line.text}` : details.hint;
+    addWarning(
+      problems,
+      line.at,
+      `Sentinel knows no directive ${name}, and starts as if the line were not there`,
+      { ...details, hint, rule: 'setting-without-effect' },
+    );
+  } else if (!hasModules || !name.includes('.')) {
+    addError(problems, line.at, `Redis knows no directive ${name}, and ends: '${NO_MODULE}'`, {
+      ...details,
+      rule: 'bad-directive',
+    });
+  }
 }
 
 function noteUnmodelled(places: Places, problems: Problems): void {
@@ -116,15 +156,20 @@ export function applyRedisLines(
   lines: readonly ConfLine[],
   problems: Problems,
   version?: ServerVersion,
+  isSentinel = false,
 ): Places {
+  const reader = { version, isSentinel };
   const places: Places = new Map();
   setDefaults(config, version);
   const users = knows(version, 'redis.conf', 'user') === false ? [] : lines.filter(isUser);
+  const forModules = lines.filter((line) => isForModule(line, version));
   for (const line of lines) {
-    if (users.includes(line)) continue;
+    if (users.includes(line) || forModules.includes(line)) continue;
     const error = applyLine(config, line, places, version);
     if (error !== null) reportRefused(line, error, problems);
   }
+  for (const line of forModules) reportForModule(line, reader, places.has('loadmodule'), problems);
+  checkBind(places.get('bind'), problems);
   const replicaof = places.get('replicaof');
   if (
     replicaof !== undefined &&
@@ -137,10 +182,8 @@ export function applyRedisLines(
   if (places.has('bind') && !isFrom(version, '7.0')) config.protectedMode = false;
   // What is on the wire is no matter here: who answers with TLS only answers all the same.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
-  // Until 7.0 protected mode was for servers that were not told where to listen.
-  if (places.has('bind') && !isFrom(version, '7.0')) config.protectedMode = false;
   noteUnmodelled(places, problems);
-  for (const [user, line] of applyUsers(config, users, places.get('aclfile'), problems, version)) {
+  for (const [user, line] of applyUsers(config, users, places.get('aclfile'), problems, reader)) {
     places.set(user, line);
   }
   return places;

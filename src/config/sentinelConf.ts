@@ -3,17 +3,16 @@ import { defaultRedisConfig } from '../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../models/sentinel/commands/receiveRequest.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../models/sentinel/config.ts';
 import type { ServerVersion } from '../containers/image.ts';
-import type { ConfLine } from './confFile.ts';
+import { type ConfLine, TRAILING_COMMENT } from './confFile.ts';
 import type { Position } from './diagnostic.ts';
 import { wordsOf } from './formerWords.ts';
 import { suggestion } from './nearest.ts';
 import { FILL_IN, isPlaceholder } from './placeholders.ts';
 import { addError, addNote, type Problems } from './problems.ts';
 import { applyRedisLines } from './redisConf.ts';
-import { GLOBAL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
+import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
   type DraftSentinel,
-  MASTER_DIRECTIVES,
   monitor,
   NO_SUCH_MASTER,
   type Refusal,
@@ -31,15 +30,13 @@ import { broughtBy, knows, usualName } from './versionWords.ts';
 export type SentinelPlaces = Map<string, ConfLine>;
 
 const RESOLVE_HINT = 'add the line: sentinel resolve-hostnames yes';
-const TRAILING_COMMENT = 'Redis has no comments at the end of a line: put it on a line of its own';
 
 function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   const word = line.words[1]?.text ?? '';
   if (line.words.some(({ text }) => text.startsWith('#'))) return TRAILING_COMMENT;
   if (error === UNRECOGNIZED) {
     if (word.toLowerCase() === 'can-failover') return 'Sentinel knows it no more: remove the line';
-    const known = [...GLOBAL_DIRECTIVES.keys(), 'monitor', ...MASTER_DIRECTIVES];
-    if (!known.includes(word.toLowerCase())) return suggestion(word, known);
+    if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return suggestion(word, SENTINEL_DIRECTIVES);
     // `<MASTER HOST IP>` is three words.
     return word === 'monitor' && /<[^<>]*>/.test(line.text) ? FILL_IN : '';
   }
@@ -127,7 +124,7 @@ function applyServerLines(
   const server = defaultRedisConfig();
   server.port = draft.port;
   server.protectedMode = draft.protectedMode;
-  const set = applyRedisLines(server, lines, problems, version);
+  const set = applyRedisLines(server, lines, problems, version, true);
   checkRenamed(draft, lines, problems, version);
   draft.port = server.port;
   draft.requirepass = server.requirepass;

@@ -1,5 +1,11 @@
 /** The directives of a Sentinel as a whole, handled in the first pass (S-CONF-1, S-CONF-2). */
-import { atoi, type DraftSentinel, type Refusal, UNRECOGNIZED } from './sentinelMasters.ts';
+import {
+  atoi,
+  type DraftSentinel,
+  MASTER_DIRECTIVES,
+  type Refusal,
+  UNRECOGNIZED,
+} from './sentinelMasters.ts';
 
 type Setter = (draft: DraftSentinel, value: string) => Refusal | null;
 
@@ -48,6 +54,13 @@ export const GLOBAL_DIRECTIVES: ReadonlyMap<string, Setter> = new Map([
   ['resolve-hostnames', yesOrNo('resolveHostnames', 'resolve-hostnames option')],
   ['announce-hostnames', yesOrNo('announceHostnames', 'announce-hostnames option')],
 ]);
+
+/** All that may follow `sentinel`. */
+export const SENTINEL_DIRECTIVES: readonly string[] = [
+  ...GLOBAL_DIRECTIVES.keys(),
+  'monitor',
+  ...MASTER_DIRECTIVES,
+];
 
 /** A global directive; `words` begin with it. */
 export function setGlobal(draft: DraftSentinel, words: readonly string[]): Refusal | null {

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { readUser, type Surroundings, UNKNOWN_COMMAND } from '../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../models/acl/user.ts';
 import type { RedisConfig } from '../../models/redis/config.ts';
+import { SENTINEL_COMMANDS } from '../../models/sentinel/commands/receiveRequest.ts';
 import type { ServerVersion } from '../containers/image.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { addError, type Problems } from './problems.ts';
@@ -14,7 +15,7 @@ const NO_NAME = 'should start with user keyword followed by the username.';
 
 const HINTS: Readonly<Record<string, string>> = {
   [UNKNOWN_COMMAND]:
-    'write commands as +get or +config|rewrite, categories as +@read: those of Redis 7.0 are known',
+    'write commands as +get or +config|rewrite, categories as +@read; +sentinel is for Sentinels alone, which know few others',
   'Syntax error': 'rules are on, off, nopass, >password, ~keys, &channels, +command and -command',
 };
 
@@ -124,17 +125,31 @@ function readAclFile(aclfile: ConfLine, folder: string, reading: Reading): User[
   return users.some(({ name }) => name === DEFAULT_USER) ? users : [...users, openUser(DEFAULT_USER)];
 }
 
+/** Who reads the lines. */
+export interface Reader {
+  readonly version: ServerVersion | undefined;
+  readonly isSentinel: boolean;
+}
+
+/** Only a Sentinel has SENTINEL, and it has little else (R-NAME-1). */
+function hasCommand({ version, isSentinel }: Reader, word: string): boolean | null {
+  const command = word.split('|')[0]!.toUpperCase();
+  if (command === 'SENTINEL') return isSentinel;
+  if (isSentinel && !word.startsWith('@') && !SENTINEL_COMMANDS.includes(command)) return false;
+  return knows(version, 'acl', word);
+}
+
 /** Gives the line of each user, under `user <name>`. Once all other lines are applied: some of them say where the file of the `aclfile` line is. */
 export function applyUsers(
   config: RedisConfig,
   lines: readonly ConfLine[],
   aclfile: ConfLine | undefined,
   problems: Problems,
-  version: ServerVersion | undefined,
+  reader: Reader,
 ): ReadonlyMap<string, ConfLine> {
   const isOpen = config.unmodelled['acl-pubsub-default'] === 'allchannels';
   const reading: Reading = {
-    around: { channels: isOpen ? ['*'] : [], knows: (word) => knows(version, 'acl', word) === true },
+    around: { channels: isOpen ? ['*'] : [], knows: (word) => hasCommand(reader, word) },
     places: new Map(),
     problems,
   };

@@ -3,6 +3,8 @@ import type { ServerVersion } from '../containers/image.ts';
 import { FROM_THE_START, has, isFrom, SIMULATED, type Since } from './versions.ts';
 
 interface Row extends Since {
+  /** The first Redis that has them no more. */
+  readonly until?: string;
   readonly words: string;
 }
 
@@ -67,8 +69,24 @@ const DIRECTIVES: readonly Row[] = [
     words: `aof-rewrite-cpulist bgsave-cpulist bio-cpulist hide-user-data-from-log max-new-connections-per-cycle
       max-new-tls-connections-per-cycle server-cpulist`,
   },
-  { redis: '8.0', valkey: '', words: 'replica-full-sync-buffer-limit' },
+  { redis: '8.0', valkey: '', words: 'cluster-compatibility-sample-ratio replica-full-sync-buffer-limit' },
   { redis: '8.2', valkey: '8.0', words: 'cluster-slot-stats-enabled' },
+  { redis: '8.2', valkey: '', words: 'vset-force-single-threaded-execution' },
+  {
+    redis: '8.4',
+    valkey: '',
+    words: `aof-load-corrupt-tail-max-size cluster-slot-migration-handoff-max-lag-bytes
+      cluster-slot-migration-write-pause-timeout lookahead`,
+  },
+  { redis: '8.6', valkey: '', words: 'key-memory-histograms stream-idmp-duration stream-idmp-maxsize' },
+  { redis: '8.6', valkey: '9.0', words: 'tls-auth-clients-user' },
+  {
+    redis: '8.8',
+    valkey: '',
+    words:
+      'array-slice-size array-sparse-kmax array-sparse-kmin slowlog-entry-max-argc slowlog-entry-max-string-len',
+  },
+  { redis: '6.0', valkey: '', until: '7.0', words: 'gopher-enabled' },
   {
     redis: '',
     valkey: '8.0',
@@ -88,8 +106,9 @@ const DIRECTIVES: readonly Row[] = [
     redis: '',
     valkey: '9.0',
     words: `cluster-announce-client-port cluster-announce-client-tls-port cluster-databases
-      cluster-slot-migration-log-max-len mptcp repl-mptcp tls-auth-clients-user`,
+      cluster-slot-migration-log-max-len hash-seed mptcp repl-mptcp slot-migration-max-failover-repl-bytes`,
   },
+  { redis: '', valkey: '9.1', words: 'cluster-config-save-behavior tls-auto-reload-interval' },
 ];
 
 /** The same of what follows `sentinel`. */
@@ -122,14 +141,33 @@ const COMMANDS: readonly Row[] = [
   {
     redis: '8.0',
     valkey: '',
-    words: `hgetdel vadd vcard vdim vemb vgetattr vinfo vlinks vrandmember vrem vsetattr vsim
+    words: `vadd vcard vdim vemb vgetattr vinfo vlinks vrandmember vrem vsetattr vsim
       @search @json @timeseries @bloom @cuckoo @cms @topk @tdigest`,
+  },
+  { redis: '8.0', valkey: '9.1', words: 'hgetdel' },
+  { redis: '8.2', valkey: '8.0', words: 'cluster|slot-stats' },
+  { redis: '8.2', valkey: '', words: 'vismember xackdel xdelex' },
+  { redis: '8.4', valkey: '9.0', words: 'cluster|syncslots' },
+  { redis: '8.4', valkey: '9.1', words: 'msetex' },
+  { redis: '8.4', valkey: '', words: 'cluster|migration delex digest trimslots vrange' },
+  { redis: '8.6', valkey: '', words: 'hotkeys xcfgset xidmprecord' },
+  {
+    redis: '8.8',
+    valkey: '',
+    words: `@array arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
+      arop arring arscan arseek arset increx xnack`,
   },
   { redis: '', valkey: '8.0', words: 'client|capa script|show' },
   { redis: '', valkey: '8.1', words: 'client|import-source commandlog' },
+  {
+    redis: '',
+    valkey: '9.0',
+    words: `cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations cluster|migrateslots delifeq`,
+  },
+  { redis: '', valkey: '9.1', words: 'clusterscan' },
 ];
 
-type Table = ReadonlyMap<string, Since>;
+type Table = ReadonlyMap<string, Row>;
 
 function tableOf(rows: readonly Row[]): Table {
   return new Map(rows.flatMap((row) => row.words.split(/\s+/).map((word) => [word, row] as const)));
@@ -150,8 +188,9 @@ export function knows(
   kind: keyof typeof TABLES,
   word: string,
 ): boolean | null {
-  const since = TABLES[kind].get(word);
-  if (since !== undefined) return has(server ?? SIMULATED, since);
+  // The subcommands of a new command came with it.
+  const row = TABLES[kind].get(word) ?? TABLES[kind].get(word.split('|')[0]!);
+  if (row !== undefined) return has(server ?? SIMULATED, row) && !(row.until && isFrom(server, row.until));
   return OF_MODULES.test(word) ? has(server ?? SIMULATED, { redis: '8.0', valkey: '' }) : null;
 }
 
@@ -160,6 +199,25 @@ export function broughtBy(kind: keyof typeof TABLES, word: string): string | nul
   const since = TABLES[kind].get(word);
   if (since === undefined) return null;
   return since.redis === '' ? `Valkey ${since.valkey}` : `Redis ${since.redis}`;
+}
+
+/** Values that came after 7.0.15, each with the nearest that it has. */
+const VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: Since])[] = [
+  ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FROM_THE_START }],
+  ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
+  ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
+  ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
+  ['repl-diskless-load', /^flush-before-load$/i, 'disabled', { redis: '', valkey: '8.1' }],
+  ['shutdown-on-sigint', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+  ['shutdown-on-sigterm', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+];
+
+/** What 7.0.15 would be told in place of a value that this server takes. */
+export function usualValue(server: ServerVersion | undefined, directive: string, value: string): string {
+  return VALUES.filter(([name, , , since]) => name === directive && has(server ?? SIMULATED, since)).reduce(
+    (text, [, later, nearest]) => text.replace(later, nearest),
+    value,
+  );
 }
 
 /** Valkey's names of old directives. */

@@ -49,6 +49,13 @@ export function saysPrimary(server: ServerVersion | undefined): boolean {
   return has(server ?? SIMULATED, { redis: '', valkey: '8.0' });
 }
 
+/** Whether a directive that it does not know is put aside for modules: since 7.0 one with a dot, in Redis 8 any. */
+export function leavesToModules(server: ServerVersion | undefined, directive: string): boolean {
+  return directive.includes('.')
+    ? isFrom(server, '7.0')
+    : has(server ?? SIMULATED, { redis: '8.0', valkey: '' });
+}
+
 /** Before 6.0.9 a file that is mounted alone was written in place, which works. */
 export function replacesItsFile(server: ServerVersion | undefined): boolean {
   return isFrom(server, '6.0.9');

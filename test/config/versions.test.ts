@@ -58,12 +58,70 @@ describe('redis.conf', () => {
     ['set-max-listpack-entries 128', 'redis 7.0.15', 'redis 7.2'],
     ['set-max-listpack-entries 128', 'redis 7.0', 'valkey 7.2'],
     ['hide-user-data-from-log yes', 'redis 7.2.5', 'redis 7'],
-    ['dual-channel-replication-enabled yes', 'redis', 'valkey 8'],
+    ['dual-channel-replication-enabled yes', 'redis 7', 'valkey 8'],
+    ['gopher-enabled no', 'redis 7.0', 'redis 6.2'],
+    ['lookahead 16', 'valkey', 'redis 8.4'],
     ['commandlog-reply-larger-than 1', 'valkey 8.0.1', 'valkey'],
     ['search-threads 4', 'valkey', 'redis 8.0'],
   ])('%s: refused by %s, taken by %s', (line, older, newer) => {
     expect(redis(older, line).problems.map(({ message }) => message)).toEqual([REFUSED]);
     expect(redis(newer, line).problems).toEqual([]);
+  });
+
+  test.each([
+    ['loglevel nothing', 'redis 7.0', 'redis 7.2'],
+    ['maxmemory-policy allkeys-lrm', 'redis 7.4', 'redis 8.6'],
+    ['notify-keyspace-events KEAoc', 'valkey 9', 'redis 8.6'],
+    ['repl-diskless-load flush-before-load', 'redis 8.8', 'valkey 9'],
+    ['shutdown-on-sigterm failover', 'redis 8.8', 'valkey 9'],
+    ['user a on +msetex', 'redis 7.4', 'valkey 9.1'],
+    ['user a on -hotkeys|start', 'redis 7.4', 'redis 8.6'],
+  ])('the value of %s: refused by %s, taken by %s', (line, refusing, taking) => {
+    expect(redis(refusing, line).problems).toMatchObject([{ severity: 'error' }]);
+    expect(redis(taking, line).problems).toEqual([]);
+  });
+
+  test('Redis 8 waits for a module to take what it does not know, and ends without one', () => {
+    const [problem] = redis('redis 8.0', 'apendonly yes').problems;
+    expect(problem!.message).toMatch(/^Redis knows no directive apendonly, and ends: 'Module Configuration/);
+    expect(redis('redis 8.0', 'apendonly').problems.map(({ message }) => message)).toEqual([REFUSED]);
+    expect(redis('redis 7.4', 'apendonly yes').problems.map(({ message }) => message)).toEqual([REFUSED]);
+  });
+
+  test('a directive with a dot is for a module that is loaded', () => {
+    const errors = (...lines: string[]) =>
+      redis('redis 7.0', ...lines).problems.filter(({ severity }) => severity === 'error');
+    expect(errors('own.threads 2', 'loadmodule /own.so')).toEqual([]);
+    expect(errors('own.threads 2')).toHaveLength(1);
+  });
+
+  test('save alone saves nothing', () => {
+    expect(redis('redis 7.0', 'save')).toEqual(redis('redis 7.0', 'save ""'));
+  });
+
+  test.each([
+    ['bind 0.0.0.0 # all', '#'],
+    ['bind 127.0.0.1,10.0.0.1', '127.0.0.1,10.0.0.1'],
+    ['bind 0.0.0.0:6379', '0.0.0.0:6379'],
+    ['bind 10.0.0.0/24', '10.0.0.0/24'],
+  ])('with %s a server does not start', (line, word) => {
+    expect(redis('redis 7.0', line).problems).toMatchObject([
+      { severity: 'error', message: `Redis does not start: it cannot listen at '${word}'` },
+    ]);
+  });
+
+  test('it listens at addresses of both kinds, at names and everywhere', () => {
+    expect(redis('redis 7.0', 'bind * -::* :: ::1 fe80::1%eth0 redis-1 10.0.0.1').problems).toEqual([]);
+  });
+
+  test('users may be denied any subcommand, and be given only what their kind of server has', () => {
+    expect(redis('redis 7.0', 'user a on +@all -acl|setuser -module|load -cluster|help').problems).toEqual(
+      [],
+    );
+    expect(redis('redis 7.0', 'user a on +acl|setusers').problems).toHaveLength(1);
+    expect(redis('redis 7.0', 'user a on +sentinel').problems).toHaveLength(1);
+    expect(sentinel('redis 7.0', 'user a on +sentinel|masters +client|id +@admin').problems).toEqual([]);
+    expect(sentinel('redis 7.0', 'user a on +config|rewrite').problems).toHaveLength(1);
   });
 
   test('what came later is told with its version and its older name', () => {
@@ -160,6 +218,17 @@ describe('sentinel.conf', () => {
       at: { line: 1, column: 10 },
       hint: 'remove the line, or take a later image',
     });
+  });
+
+  test('a Sentinel of Redis 8 starts with a line that lacks the word sentinel, and ignores it', () => {
+    const lines = ['sentinel monitor m 10.0.0.1 6379 2', 'down-after-milliseconds m 5000'];
+    const { config, problems } = sentinel('redis 8.0', ...lines);
+    expect(config.masters[0]!.downAfterMs).toBe(30_000);
+    expect(problems).toMatchObject([
+      { severity: 'warning', hint: 'write sentinel before it: sentinel down-after-milliseconds m 5000' },
+    ]);
+    for (const version of ['redis 7.4', 'valkey 9'])
+      expect(sentinel(version, ...lines).problems).toMatchObject([{ severity: 'error' }]);
   });
 
   test("Valkey's primary-reboot-down-after-period", () => {

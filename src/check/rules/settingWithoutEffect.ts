@@ -1,13 +1,17 @@
 import { idleVariables, unreadFiles } from '../idle.ts';
+import { oncePerMessage, saidOf } from '../reading.ts';
 import type { UnplayedRule } from '../rule.ts';
 
 export const settingWithoutEffect: UnplayedRule = {
   id: 'setting-without-effect',
   severity: 'warning',
-  when: 'A variable or a configuration file is given to a node, and nothing reads it.',
+  when: 'A variable, a configuration file or a line of one is given to a node, and nothing reads it.',
   costs: 'The owner believes in a quorum, a limit or a password that is not there.',
   mend: 'Remove it, or put it where it is read.',
   source: 'The start script of the container, which was run with another value',
   unplayed: 'said-elsewhere',
-  find: ({ compose }) => (compose === null ? [] : [...idleVariables(compose), ...unreadFiles(compose)]),
+  find: (site) => [
+    ...oncePerMessage(saidOf(site, 'setting-without-effect')),
+    ...(site.compose === null ? [] : [...idleVariables(site.compose), ...unreadFiles(site.compose)]),
+  ],
 };

@@ -1,0 +1,3 @@
+master: r1
+replicas: [r2]
+sentinels: [s1, s2, s3]
