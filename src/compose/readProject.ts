@@ -11,6 +11,7 @@ import { loadFiles } from './reading/loadModel.ts';
 import { readNetwork } from './reading/networks.ts';
 import { textOf } from './reading/nodes.ts';
 import { newProject, type Project, parseFile } from './reading/plainFile.ts';
+import { warnOfRefusedValues } from './reading/refusedValues.ts';
 import { profilesOf, readService } from './reading/service.ts';
 import { checkShapes } from './reading/shapes.ts';
 import { checkSubnet } from './reading/subnets.ts';
@@ -130,6 +131,7 @@ function readFiles(found: Found, options: Options, problems: Problems): ComposeP
   const model = withBeside(own, name, options.beside ?? [], { folder, variables }, project);
   checkShapes(model, problems);
   if (hasErrors(problems)) return null;
+  warnOfRefusedValues(model, problems);
   const profiles = activeProfiles(variables, options);
   const { services: written, inactive } = readServices(model, folder, variables, profiles, problems);
   checkCycles(written, problems);

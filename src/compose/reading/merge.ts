@@ -1,4 +1,5 @@
 /** Several compose files, or a service and the one that it extends, as one. Both are in their long form. */
+import { posix } from 'node:path';
 import type { YamlEntry, YamlMapping, YamlNode } from '../../config/yamlTree.ts';
 import { isNull, list, mapping, textOf } from './nodes.ts';
 
@@ -18,6 +19,7 @@ function targetOf(folder: string): (item: YamlNode) => string {
 
 /** Lists in which a later item takes the place of an earlier one that this says the same of. */
 const IDENTITY: Readonly<Record<string, (item: YamlNode) => string>> = {
+  aliases: textOf,
   configs: targetOf('/'),
   env_file: fieldsOf('path'),
   extra_hosts: textOf,
@@ -26,7 +28,7 @@ const IDENTITY: Readonly<Record<string, (item: YamlNode) => string>> = {
   profiles: textOf,
   secrets: targetOf('/run/secrets/'),
   tmpfs: textOf,
-  volumes: fieldsOf('target'),
+  volumes: (item) => posix.join(fieldsOf('target')(item), '.'),
 };
 
 function mergeLists(items: readonly YamlNode[], key: string): readonly YamlNode[] {
@@ -34,10 +36,19 @@ function mergeLists(items: readonly YamlNode[], key: string): readonly YamlNode[
   return [...new Map(items.map((item) => [IDENTITY[key]!(item), item])).values()];
 }
 
+/** Names and values, where a name alone is a value too: it asks for that of the project. */
+const PAIRS: ReadonlySet<string> = new Set(['args', 'environment']);
+
+function mergeMappings(before: YamlNode | undefined, value: YamlMapping, key: string): YamlMapping {
+  if (before?.kind !== 'mapping') return merge(mapping({}, value.at), value);
+  const merged = merge(before, value);
+  if (!PAIRS.has(key)) return merged;
+  const alone = [...value.entries].filter(([, entry]) => isNull(entry.value) && entry.tag === undefined);
+  return { ...merged, entries: new Map([...merged.entries, ...alone]) };
+}
+
 function mergeValues(before: YamlNode | undefined, value: YamlNode, key: string): YamlNode {
-  if (value.kind === 'mapping') {
-    return merge(before?.kind === 'mapping' ? before : mapping({}, value.at), value);
-  }
+  if (value.kind === 'mapping') return mergeMappings(before, value, key);
   if (before === undefined || REPLACED.has(key)) {
     return value.kind === 'list' ? list(mergeLists(value.items, key), value.at) : value;
   }

@@ -116,7 +116,7 @@ function readPort(node: YamlNode, { problems, left }: Around): readonly Publishe
   if (protocol !== '' && protocol !== 'tcp') return [];
   const target = rangeOf(textOf(child(node, 'target')));
   const text = textOrNull(child(node, 'published'));
-  const published = text === null ? null : rangeOf(text);
+  const published = text === null || text === '0' ? null : rangeOf(text);
   const address = textOrNull(child(node, 'host_ip'));
   if (!(target.first + target.length - 1 <= PORT_MAX)) {
     addError(problems, node.at, 'this is no port', { expected: `1 to ${PORT_MAX}` });

@@ -57,12 +57,27 @@ export function isTrue(node: YamlNode | undefined): boolean {
   return /^(?:true|y|yes|on|1|t)$/i.test(textOf(node));
 }
 
+/** As Go prints a number that is no integer to it: from a million on with an exponent. */
+function floatText(value: number): string {
+  const size = Math.abs(value);
+  const isPlain = size === 0 || (size >= 1e-4 && size < 1e6) || !Number.isFinite(value);
+  return isPlain ? String(value) : value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
+}
+
+const INTEGER_MAX = 2n ** 64n - 1n;
+
+/** Of digits alone. A 0 before them makes an octal number, or with an 8 or 9 among them one that is no integer. */
+function digitsText(digits: string): string {
+  if (/^0[0-7]+$/.test(digits)) return String(BigInt(`0o${digits}`));
+  const isInteger = !/^0./.test(digits) && BigInt(digits) <= INTEGER_MAX;
+  return isInteger ? digits : floatText(Number(digits));
+}
+
 /** A value as the environment gets it: a number loses what says nothing (`7.0` is 7, `010` is 8). Null: none. */
 export function environmentText(node: YamlNode): string | null {
   if (node.kind !== 'scalar' || node.value === null) return null;
-  if (typeof node.value === 'string') return node.text;
-  if (/^0[0-7]+$/.test(node.text)) return String(Number.parseInt(node.text, 8));
-  return typeof node.value === 'number' && Math.abs(node.value) > Number.MAX_SAFE_INTEGER
-    ? node.text
-    : String(node.value);
+  const { value, text } = node;
+  if (typeof value !== 'number') return String(value);
+  if (/^\d+$/.test(text)) return digitsText(text);
+  return /^[+-]?(?:\d+|0[xo]\w+)$/.test(text) ? String(value) : floatText(value);
 }

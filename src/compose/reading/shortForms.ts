@@ -41,7 +41,7 @@ export function longVolume(node: YamlScalar, problems: Problems): YamlNode {
 type PortGroups = Readonly<Record<string, string | undefined>>;
 
 const PORT =
-  /^(?:(?:(?<address>\[[^\]]*\]|[^:]*):)?(?<published>\d*(?:-\d+)?):)?(?<target>\d+(?:-\d+)?)(?:\/(?<protocol>\w+))?$/;
+  /^(?:(?:(?<address>\[[^\]]*\]|[^:]*|[\da-f:]+):)?(?<published>\d*(?:-\d+)?):)?(?<target>\d+(?:-\d+)?)(?:\/(?<protocol>\w+))?$/;
 
 const PORT_MAX = 65_535;
 
