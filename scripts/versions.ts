@@ -13,12 +13,7 @@ import { hasErrors, type Problems } from '../src/config/problems.ts';
 import { applyRedisLines } from '../src/config/redisConf.ts';
 import { isFrom } from '../src/config/versions.ts';
 import type { ServerVersion } from '../src/containers/image.ts';
-
-function versionOf(program: string): ServerVersion {
-  const text = execFileSync(program, ['--version'], { encoding: 'utf8' });
-  const version = /v=([\d.]+)/.exec(text)![1]!.split('.').map(Number);
-  return { product: text.startsWith('Valkey') ? 'valkey' : 'redis', version };
-}
+import { serverOf, versionOf } from './record/programs.ts';
 
 /** A line for each directive with its default, and one for a user who is denied each command. */
 function linesOf(ask: (...words: string[]) => string[], server: ServerVersion): string[] {
@@ -60,10 +55,10 @@ async function linesOfReal(program: string, server: ServerVersion): Promise<stri
 }
 
 for (const program of process.argv.slice(2)) {
-  const server = versionOf(program);
+  const name = versionOf(program);
+  const server = serverOf(name);
   const lines = await linesOfReal(program, server);
   const refused = lines.filter((line) => isRefused(line, server));
-  const name = `${server.product} ${server.version.join('.')}`;
   process.stdout.write(`${name}: ${lines.length - refused.length} of ${lines.length} lines are taken\n`);
   for (const line of refused) process.stdout.write(`  ${line}\n`);
   if (refused.length > 0) process.exitCode = 1;

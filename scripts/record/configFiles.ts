@@ -2,6 +2,8 @@
 import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
+import { knows } from '../../src/config/versionWords.ts';
+import type { ServerVersion } from '../../src/containers/image.ts';
 
 /** The real address for a host name; what is unknown stays as it is. */
 export type Resolve = (host: string) => string;
@@ -112,4 +114,9 @@ export function sentinelConfLines(config: SentinelConfig, place: Place, resolve:
     ...(config.sentinelPass === '' ? [] : [`sentinel sentinel-pass ${quote(config.sentinelPass)}`]),
     ...config.masters.flatMap((master) => masterLines(master, resolve)),
   ];
+}
+
+/** A server before 7.0 would not start with the others. */
+export function knownTo(server: ServerVersion, lines: readonly string[]): string[] {
+  return lines.filter((line) => knows(server, 'redis.conf', line.split(' ')[0]!) !== false);
 }

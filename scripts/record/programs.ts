@@ -1,6 +1,7 @@
 /** The Redis that is recorded. */
 import { spawnSync } from 'node:child_process';
 import { UsageError } from '../../src/cli/usageError.ts';
+import type { ServerVersion } from '../../src/containers/image.ts';
 
 export interface Programs {
   readonly server: string;
@@ -16,7 +17,7 @@ export function findPrograms(server: string, sentinel: string): Programs {
   return { server, sentinel, version };
 }
 
-function versionOf(program: string): string {
+export function versionOf(program: string): string {
   const { stdout, error } = spawnSync(program, ['--version'], { encoding: 'utf8' });
   if (error !== undefined) {
     throw new UsageError(
@@ -34,4 +35,10 @@ function versionOf(program: string): string {
 export function parseVersion(line: string): string {
   const [, name = 'redis', version = 'of unknown version'] = /^(\w+) server v=(\S+)/.exec(line) ?? [];
   return `${name.toLowerCase()} ${version}`;
+}
+
+/** Of what `parseVersion` gives; an unknown one is the latest. */
+export function serverOf(version: string): ServerVersion {
+  const numbers = /\d+(?:\.\d+)*/.exec(version)?.[0].split('.').map(Number) ?? [];
+  return { product: version.startsWith('valkey') ? 'valkey' : 'redis', version: numbers };
 }

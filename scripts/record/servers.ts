@@ -4,12 +4,12 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { join } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../src/config/deployment.ts';
 import { nowUs } from './clock.ts';
-import { type Place, type Resolve, redisConfLines, sentinelConfLines } from './configFiles.ts';
+import { knownTo, type Place, type Resolve, redisConfLines, sentinelConfLines } from './configFiles.ts';
 import type { ControlPoint } from './control.ts';
 import type { Names } from './names.ts';
 import type { Network } from './network.ts';
 import type { Plan } from './plan.ts';
-import type { Programs } from './programs.ts';
+import { type Programs, serverOf } from './programs.ts';
 
 /** A process that ended although nobody killed it. */
 export interface Exit {
@@ -51,7 +51,8 @@ export class Servers {
       node.kind === 'redis'
         ? redisConfLines(node.config, place, resolve)
         : sentinelConfLines(node.config, place, resolve);
-    writeFileSync(this.#confOf(node.name), `${lines.join('\n')}\n`);
+    const known = knownTo(serverOf(this.#programs.version), lines);
+    writeFileSync(this.#confOf(node.name), `${known.join('\n')}\n`);
   }
 
   /** Starts the node's process; one that runs is left alone. */

@@ -41,6 +41,7 @@ const QUIET: readonly RegExp[] = [
   /^Increased maximum number of open files/,
   /^You requested maxclients of/,
   /^Current maximum open files/,
+  /^(<lua> |(Static )?Module \S+ (successfully loaded|unloaded))/,
 ];
 
 /** The event of a line; `quiet` when the line is known to stand for none; null when it is not known. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../models/redis/config.ts';
-import { redisConfLines, sentinelConfLines } from '../../scripts/record/configFiles.ts';
+import { knownTo, redisConfLines, sentinelConfLines } from '../../scripts/record/configFiles.ts';
+import { serverOf } from '../../scripts/record/programs.ts';
 import { type ConfLine, parseLine } from '../../src/config/confFile.ts';
 import type { Problems } from '../../src/config/problems.ts';
 import { applyRedisLines } from '../../src/config/redisConf.ts';
@@ -89,4 +90,10 @@ describe('configuration files of a recording', () => {
     const masters = config.masters.map((master) => ({ ...master, host: '10.77.0.2' }));
     expect(again).toEqual({ ...config, masters });
   });
+});
+
+test('a server of 6.2 gets no line that came with 7.0', () => {
+  const lines = ['port 6379', 'enable-debug-command yes', 'sentinel resolve-hostnames no'];
+  expect(knownTo(serverOf('redis 6.2.6'), lines)).toEqual([lines[0], lines[2]]);
+  expect(knownTo(serverOf('valkey 9.1.0'), lines)).toEqual(lines);
 });
