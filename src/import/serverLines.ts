@@ -20,7 +20,7 @@ const RULES: readonly LineRule[] = [
   [/^(Unable to partial resync with .*)$/, 'partial-resync-refused', '$1'],
   [/^Starting BGSAVE for SYNC with target/, 'bgsave-for-sync', ''],
   [/^Full resync from (?:master|primary): /, 'full-resync-started', ''],
-  [/^PSYNC is not possible, initialize RDB channel/, 'full-resync-started', ''],
+  [/^Starting to receive RDB and replication stream/, 'full-resync-started', ''],
   [/sync: Finished with success$/, 'full-resync-done', ''],
   [
     /^Write error or short write writing to the DB dump file .* synchronization: (.*)$/,
@@ -65,7 +65,7 @@ const QUIET: readonly RegExp[] = [
   // A Unix socket beside the port.
   /^(The server is now ready to accept connections at |Ready to accept connections unix)/,
   // Redis 8 sends a full copy by a connection of its own, which ends with it.
-  /^(Replica \S+ is capable of rdb channel|Starting to (deliver|receive) RDB|Connection with replica \(rdbchannel\))/,
+  /^(Replica \S+ is capable of rdb channel|PSYNC is not possible|Starting to deliver RDB|Connection with replica \(rdbchannel\))/,
   /^(Replica (main|bio) thread|Loading the RDB and finalizing|Reused RDB file|Cleaning slot migration log)/,
   /^(Parent agreed to stop|Concatenating [\d.]+ MB|Residual parent diff|SYNC append only file|Opening AOF|BGSAVE done)/,
   /^(\d+ of \d+ replicas are in sync when shutting down|(Static )?Module \S+ (successfully loaded|unloaded))/,

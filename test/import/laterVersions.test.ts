@@ -5,7 +5,7 @@ import { readServerLine } from '../../src/import/serverLines.ts';
 const meaningOf = (text: string) => readServerLine({ role: 'M', text });
 
 test('a full copy of Redis 8 begins, and the end of its own connection is no lost replica', () => {
-  expect(meaningOf('PSYNC is not possible, initialize RDB channel.')).toMatchObject({
+  expect(meaningOf('Starting to receive RDB and replication stream in parallel.')).toMatchObject({
     event: 'full-resync-started',
   });
   expect(meaningOf('Connection with replica (rdbchannel) 127.0.0.1:7502 lost.')).toBe('quiet');
