@@ -1,49 +1,60 @@
 /**
- * What a second process buys: the same studies with --workers 1 and 2, in turns, each in fresh processes. Writes JSON. `npx tsx bench/workers.ts
- * [repeats]`; it wants the machine for itself.
+ * What a second process buys: the same studies with --workers 1 and 2. Writes JSON. `npx tsx bench/workers.ts [runs of a variant...]`; it
+ * wants the machine for itself. A machine's speed drifts by more than the difference that is asked for, so both calls take turns, and
+ * each is stopped while the other plays.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-const REPEATS = Number(process.argv[2] ?? 3);
-const RUNS = 500;
-/** 2, 8 and 24 variants. */
-const STUDIES = [
-  ['down-after-milliseconds=1s,5s'],
-  ['down-after-milliseconds=1s,2s,3s,5s', 'failover-timeout=10s,30s'],
-  ['down-after-milliseconds=1s,2s,3s,5s,10s,20s', 'failover-timeout=10s,30s,60s,180s'],
-];
+const RUNS = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [50, 500];
+const VARIANTS = 24;
+const VARY = ['down-after-milliseconds=1s,2s,3s,5s,10s,20s', 'failover-timeout=10s,30s,60s,180s'];
+/** Of two workers; one has twice as long, so that both come as far in a turn. */
+const TURN_MS = 500;
 
-/** `--shard 1/1` plays all runs, whatever the results are. */
-function secondsOf(study: readonly string[], workers: number): number {
+/** A call that goes on for a turn whenever it is told to. `--shard 1/1` plays all runs, whatever the results are. */
+function callOf(runs: number, workers: number) {
   const out = mkdtempSync(join(tmpdir(), 'sentinelsim-'));
-  const vary = study.flatMap((text) => ['--vary', text]);
-  const extent = ['--runs', String(RUNS), '--shard', '1/1', '--workers', String(workers), '--out', out];
-  const startedAt = performance.now();
+  const vary = VARY.flatMap((text) => ['--vary', text]);
+  const extent = ['--runs', String(runs), '--shard', '1/1', '--workers', String(workers), '--out', out];
   const words = ['dist/cli.js', 'explore', 'examples/redis-ha', ...vary, ...extent, '--quiet'];
-  const { status } = spawnSync(process.execPath, words, { stdio: 'ignore' });
-  const seconds = (performance.now() - startedAt) / 1000;
-  rmSync(out, { recursive: true });
-  if (status !== 0) throw new Error(`node ${words.join(' ')} ended with ${status}: has dist/ been built?`);
-  return seconds;
+  // A group of its own, which its workers are stopped with.
+  const child = spawn(process.execPath, words, { stdio: 'ignore', detached: true });
+  const signal = (name: NodeJS.Signals) => child.exitCode === null && process.kill(-child.pid!, name);
+  signal('SIGSTOP');
+  const ended = once(child, 'exit').then(([status]) => {
+    rmSync(out, { recursive: true });
+    if (status !== 0) throw new Error(`node ${words.join(' ')} ended with ${status}: has dist/ been built?`);
+  });
+  const call = {
+    seconds: 0,
+    isDone: () => child.exitCode !== null,
+    async turn(): Promise<void> {
+      const startedAt = performance.now();
+      signal('SIGCONT');
+      await Promise.race([ended, sleep((2 * TURN_MS) / workers)]);
+      signal('SIGSTOP');
+      call.seconds += (performance.now() - startedAt) / 1000;
+    },
+  };
+  return call;
 }
 
-const variantsOf = (study: readonly string[]) =>
-  study.reduce((product, text) => product * text.split(',').length, 1);
+const rounded = (value: number) => Number(value.toFixed(2));
 
-const results = STUDIES.map((study) => {
-  const least = [Infinity, Infinity];
-  for (let repeat = 0; repeat < REPEATS; repeat++)
-    for (const place of [0, 1]) least[place] = Math.min(least[place]!, secondsOf(study, place + 1));
-  const [one, two] = least as [number, number];
-  const rounded = (value: number) => Number(value.toFixed(2));
-  return {
-    runs: RUNS * variantsOf(study),
-    oneSeconds: rounded(one),
-    twoSeconds: rounded(two),
-    ratio: rounded(one / two),
-  };
-});
-process.stdout.write(`${JSON.stringify({ node: process.version, repeats: REPEATS, results }, null, 2)}\n`);
+const results = [];
+for (const runs of RUNS) {
+  const [one, two] = [callOf(runs, 1), callOf(runs, 2)];
+  while (!one.isDone() || !two.isDone()) for (const call of [one, two]) if (!call.isDone()) await call.turn();
+  results.push({
+    runs: runs * VARIANTS,
+    oneSeconds: rounded(one.seconds),
+    twoSeconds: rounded(two.seconds),
+    ratio: rounded(one.seconds / two.seconds),
+  });
+}
+process.stdout.write(`${JSON.stringify({ node: process.version, results }, null, 2)}\n`);
