@@ -54,9 +54,9 @@ function poolTimeoutUs({ own }: Client): number {
 }
 
 export function useMember(client: Client, host: Host, call: Call): void {
-  const { line, isGreeted } = call.member!;
+  const { line, address, isGreeted } = call.member!;
   const { sentinel } = call.pool;
-  if (sentinel === null) client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
+  if (sentinel === null) client.connectedTo = address;
   if (isGreeted) {
     transmit(client, host, call);
     return;
@@ -128,7 +128,9 @@ function end(
   const { own } = client;
   release(client, host, call, false);
   abandonDial(client, call);
-  own.calls = own.calls.filter((other) => other !== call);
+  // The usual case needs no new list; whoever walks the old one misses no other call.
+  if (own.calls.at(-1) === call) own.calls.pop();
+  else own.calls = own.calls.filter((other) => other !== call);
   call.step = 'nothing';
   call.dueUs = NEVER;
   if (call.search !== null) own.errands.push({ kind: 'answer', call, found, endsSearch });

@@ -155,7 +155,9 @@ export function dialled(client: Client, host: Host, dial: Dial): void {
       client.own.errands.push({ kind: 'fail', call: dial.call, failure: { why: 'CLOSED', isFinal: true } });
     return;
   }
-  const member = { line: dial.line!, isGreeted: false, madeUs: host.nowUs, usedUs: host.nowUs };
+  const line = dial.line!;
+  const address = `${line.endpoint.host}:${line.endpoint.port}`;
+  const member = { line, address, isGreeted: false, madeUs: host.nowUs, usedUs: host.nowUs };
   const call = dial.purpose === 'idle' ? null : (dial.call ?? waitingCall(client, pool));
   if (call === null) {
     pool.idle.push(member);

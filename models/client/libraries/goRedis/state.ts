@@ -9,6 +9,8 @@ import { HABITS, type Habits, OPTIONS, OPTIONS_9_17 } from './options.ts';
 /** A connection of a pool. */
 export interface Member {
   readonly line: Line;
+  /** `host:port`. */
+  readonly address: string;
   /** Some are made in advance, and say who they are when they are used first. */
   isGreeted: boolean;
   readonly madeUs: number;
