@@ -28,7 +28,7 @@ export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
 
 export interface Outcome {
-  /** The longest time without an acknowledged write, from the fault on. */
+  /** The longest wait for writes from the fault on; a lone acknowledged one does not end it. */
   readonly waitMs: number;
   /**
    * `writes`: it writes to the master that there is. `waits`: not yet, when the run ended. `forsaken`: it waits for a machine that

@@ -34,7 +34,7 @@ const LOSSES = {
   'old-master-still-writable': {
     because: 'another node had been promoted already',
     rule: 'R-LOSS-15',
-    cure: 'stop the writers, or CLIENT PAUSE them, before a planned failover; use clients that ask the Sentinels',
+    cure: 'clients that leave a master as soon as it is replaced; before a planned failover, stop the writers or CLIENT PAUSE them',
   },
   'not-replicated': {
     because: 'they had not reached the replica that was promoted',

@@ -77,7 +77,7 @@ function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }
 }
 
 function whatFor({ awaited }: ClientWait): string {
-  if (awaited === null) return 'before it tried again';
+  if (awaited === null) return 'for its next attempt';
   const { place, what, command } = awaited;
   if (what === 'reply') return `for the reply of ${place} to ${command}`;
   return what === 'connection' ? `for a connection to ${place}` : `for a message from ${place}`;

@@ -42,7 +42,7 @@ function foldedText(forecasts: readonly Forecast[]): string {
 
 function legendText(hasLost: boolean, isMended: boolean, writesPerSecond: number): string {
   return [
-    'the longest time without an acknowledged write',
+    'the longest wait for writes (a lone acknowledged one does not end it)',
     ...(hasLost ? [`, and how many acknowledged ones (${writesPerSecond} a second) are lost`] : []),
     ...(isMended ? ['; “then”: the longest of the three with that set'] : []),
   ].join('');
