@@ -1,7 +1,7 @@
 /** Rules at work: what they find at a site, without what its owner allows. */
 import type { Position } from '../config/diagnostic.ts';
 import { readText } from '../config/source.ts';
-import { inNamesOf } from '../config/versionWords.ts';
+import { inNamesOf } from '../config/versions.ts';
 import { child, entriesOf, itemsOf } from '../config/yamlTree.ts';
 import type { Fault, Played } from './fault.ts';
 import { ownNotation } from './notation.ts';

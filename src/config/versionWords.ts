@@ -230,12 +230,3 @@ const SAME: Readonly<Record<string, string>> = {
 export function usualName(word: string): string {
   return SAME[word] ?? word;
 }
-
-const OF_REPLICAS =
-  /(?<![\w.-])(?:replicaof|min-replicas-(?:to-write|max-lag)|replica-(?:announce-ip|announce-port|priority|read-only|serve-stale-data))(?![\w.-])/g;
-
-/** Before Redis 5 replicas were slaves, and a server does not start with a line that it does not know; later ones know both names. */
-export function inNamesOf(servers: readonly (ServerVersion | undefined)[], text: string): string {
-  if (servers.every((server) => isFrom(server, '5.0'))) return text;
-  return text.replace(OF_REPLICAS, (name) => name.replace('replica', 'slave'));
-}

@@ -4,7 +4,7 @@ import { majority } from '../../models/sentinel/quorum.ts';
 import type { Deployment, RedisNode } from '../config/deployment.ts';
 import type { Position } from '../config/diagnostic.ts';
 import { monitorLine } from '../config/monitorLine.ts';
-import { inNamesOf } from '../config/versionWords.ts';
+import { inNamesOf } from '../config/versions.ts';
 import { foundByOthers } from '../config/whereabouts.ts';
 import { monitored, type StoryContext } from '../report/story/context.ts';
 import { astrayOf, type Group, groupsOf, rootsOf } from '../run/groups.ts';

@@ -1,4 +1,4 @@
-import { inNamesOf } from '../../config/versionWords.ts';
+import { inNamesOf } from '../../config/versions.ts';
 import { setting } from '../../text/numbers.ts';
 import { fenceFor, lagFor } from '../edits.ts';
 import type { Fault } from '../fault.ts';
