@@ -109,7 +109,12 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option('--vary <name=values>', 'what to try: down-after-milliseconds=1s,5s (repeatable)', collect)
     .option('--require <text>', 'what must hold: "p99 downtime within 10s" (repeatable)', collect)
     .option('--faults <preset|file>', 'what happens in a year, and how often')
-    .option('--runs <n>', 'at most so many runs of each variant', readRuns, DEFAULT_RUNS)
+    .option(
+      '--runs <n>',
+      'runs of each variant; the first round, some hundreds, is always played',
+      readRuns,
+      DEFAULT_RUNS,
+    )
     .option('--for <duration>', 'begin no new round of runs after this, such as 60s', readTime)
     .option('--seed <n>', 'other luck', readFirstSeed, 1)
     .option(

@@ -41,7 +41,7 @@ export interface Study {
   /** What simulates: another build plays all runs anew. */
   readonly build: string;
   readonly seed: number;
-  /** At most so many of each variant. */
+  /** Of each variant, in whole rounds; the first is always played. */
   readonly runs: number;
   /** No result decides what is played, so that machines can share the runs without a word between them. */
   readonly isFixed?: boolean;

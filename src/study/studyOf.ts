@@ -16,7 +16,7 @@ export interface StudyOptions {
   readonly faults?: readonly Fault[];
   /** `ioredis`, or `ioredis { socketTimeout: 2000 }`. */
   readonly client?: string;
-  /** At most so many of each variant. */
+  /** Of each variant, in whole rounds; the first is always played. */
   readonly runs?: number;
   readonly seed?: number;
   /** No new round of runs begins after so long. */
