@@ -156,8 +156,20 @@ function sentinelFor(plan: ClientPlan, node: string, scenario: Scenario, sites: 
 function applicationSpec(spec: ClientSpec, { like, options }: LibraryPlan): ApplicationSpec {
   const { name, task, masterName, sentinels, firstWriteUs, user, password } = spec;
   const { library, version } = findLibrary(like)!;
-  const own = { name, task, masterName, sentinels, firstWriteUs, user, password };
-  return { ...own, writeUs: spec.writeUs!, library, version, options };
+  const writeUs = spec.writeUs!;
+  return {
+    name,
+    task,
+    masterName,
+    sentinels,
+    firstWriteUs,
+    user,
+    password,
+    writeUs,
+    library,
+    version,
+    options,
+  };
 }
 
 function clientProgram({ library }: ClientPlan, spec: ClientSpec, machine: number): Program {

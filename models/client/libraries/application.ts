@@ -188,6 +188,10 @@ export function setTimer(application: Application, host: Host, timer: number, de
   application.timers[timer] = firesAtUs(application, host, delayUs);
 }
 
+export function stopTimer({ timers }: Application, timer: number): void {
+  timers[timer] = NEVER;
+}
+
 export function firesAtUs(application: Application, host: Host, delayUs: number | null): number {
   return delayUs === null ? NEVER : host.nowUs + delayUs + oversleepUs(application, delayUs);
 }
@@ -234,10 +238,6 @@ export function compute(application: Application, host: Host, durationUs: number
     elapsedUs += Math.min(restUs, TURN_US) * (1 + ahead(application));
   }
   host.stall(elapsedUs);
-}
-
-export function stopTimers(application: Application, timers: readonly number[]): void {
-  for (const timer of timers) application.timers[timer] = NEVER;
 }
 
 // --- Connections ------------------------------------------------------------------------------------------------

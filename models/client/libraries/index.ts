@@ -2,6 +2,7 @@
 
 import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
+import { smallInteger } from '../../smallInteger.ts';
 import { CONNECT_FAILURES } from '../refusals.ts';
 import { receive } from '../tasks.ts';
 import {
@@ -44,8 +45,11 @@ export interface KnownLibrary {
 
 /** `ioredis`, or `ioredis@5` for a version of its own; null: it is not modelled. */
 export function findLibrary(like: string): KnownLibrary | null {
-  const [library = '', wanted] = like.split('@');
-  const versions = LIBRARIES[library]?.versions ?? {};
+  const [name, wanted] = like.split('@');
+  // The table's own text, not an equal one: it is looked up with every write.
+  const library = Object.keys(LIBRARIES).find((each) => each === name);
+  if (library === undefined) return null;
+  const { versions } = LIBRARIES[library]!;
   const known = Object.keys(versions).toReversed();
   const version = wanted === undefined ? known[0] : known.find((each) => isWithin(wanted, each));
   return version === undefined ? null : { library, version, options: versions[version]! };
@@ -67,8 +71,9 @@ const libraryOf = ({ spec }: Application): AnyLibrary => LIBRARIES[spec.library]
 /** While a write is under way the next slot is waited for first: its reply nearly always comes before. */
 function nextUs({ isWriting, nextWriteUs, timers }: Application, nowUs: number): number {
   let dueUs = isWriting && nextWriteUs <= nowUs ? NEVER : nextWriteUs;
-  for (const timerUs of timers) if (timerUs < dueUs) dueUs = timerUs;
-  return dueUs;
+  // By index: `of` makes an object of each time.
+  for (let timer = 0; timer < timers.length; timer++) if (timers[timer]! < dueUs) dueUs = timers[timer]!;
+  return smallInteger(dueUs);
 }
 
 /** After each stimulus; a subscription ends with its connection, whoever closed it. */

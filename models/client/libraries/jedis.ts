@@ -22,6 +22,7 @@ import {
   reject,
   sendWrite,
   setTimer,
+  stopTimer,
 } from './application.ts';
 import { inert, milliseconds, type OptionsOf, optionsInForce } from './options.ts';
 
@@ -174,14 +175,14 @@ function onReply(client: Client, host: Host, reply: Reply): void {
     if (--line.greetings === 0) send(client, host);
     return;
   }
-  client.timers[TIMER.blocked] = NEVER;
+  stopTimer(client, TIMER.blocked);
   if (reply.kind === 'error') reject(client, host, errorKind(reply.text));
   else acknowledge(client, host);
   if (!isSame(line.endpoint, own.master!)) drop(client, host);
 }
 
 function fail(client: Client, host: Host, why: OwnRefusal): void {
-  client.timers[TIMER.blocked] = NEVER;
+  stopTimer(client, TIMER.blocked);
   drop(client, host);
   reject(client, host, why);
 }

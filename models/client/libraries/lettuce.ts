@@ -25,7 +25,7 @@ import {
   sendWrite,
   setTimer,
   settle,
-  stopTimers,
+  stopTimer,
 } from './application.ts';
 import { duration, flag, inert, type OptionsOf, oneOf, optionsInForce } from './options.ts';
 import { endpointsOf } from './sentinelReplies.ts';
@@ -120,7 +120,7 @@ function ask(client: Client, host: Host, place: number): void {
 }
 
 function closeSentinel(client: Client, host: Host): void {
-  stopTimers(client, [TIMER.asking]);
+  stopTimer(client, TIMER.asking);
   closeLine(host, client.own.sentinel);
   client.own.sentinel = null;
 }
@@ -188,7 +188,8 @@ function changeMaster(client: Client, host: Host): void {
   closeLine(host, own.check);
   own.check = null;
   own.heir = null;
-  stopTimers(client, [TIMER.checking, TIMER.reconnect]);
+  stopTimer(client, TIMER.checking);
+  stopTimer(client, TIMER.reconnect);
   dropMaster(client, host);
   if (client.isWriting) fail(client, host);
   connect(client, host, heir);
@@ -243,7 +244,7 @@ function connect(client: Client, host: Host, endpoint: Endpoint): void {
 
 function dropMaster(client: Client, host: Host): void {
   const { own } = client;
-  stopTimers(client, [TIMER.connecting]);
+  stopTimer(client, TIMER.connecting);
   closeLine(host, own.master);
   own.master = null;
   own.isReady = false;
@@ -285,12 +286,12 @@ function onMasterReply(client: Client, host: Host, reply: Reply): void {
   const line = own.master!;
   if (line.greetings === 0) {
     const sequence = own.sent.shift()!;
-    if (sequence === client.sequence) stopTimers(client, [TIMER.command]);
+    if (sequence === client.sequence) stopTimer(client, TIMER.command);
     settle(client, host, sequence, reply);
     return;
   }
   if (--line.greetings > 0) return;
-  stopTimers(client, [TIMER.connecting]);
+  stopTimer(client, TIMER.connecting);
   own.isReady = true;
   own.attempts = 0;
   client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
@@ -313,7 +314,7 @@ function hold(client: Client, host: Host): void {
 }
 
 function fail(client: Client, host: Host): void {
-  stopTimers(client, [TIMER.command]);
+  stopTimer(client, TIMER.command);
   reject(client, host, 'CLOSED');
 }
 
@@ -365,11 +366,13 @@ export const lettuce: Library<Lettuce> = {
 
   receive(client, host, connection, message) {
     const { own } = client;
-    const line = listenerOn(own, connection);
     if (own.master?.connection === connection) onMasterReply(client, host, message as Reply);
     else if (own.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
     else if (own.check?.connection === connection) changeMaster(client, host);
-    else if (line !== undefined) onNews(client, host, line, message);
+    else {
+      const line = listenerOn(own, connection);
+      if (line !== undefined) onNews(client, host, line, message);
+    }
   },
 
   timers: [

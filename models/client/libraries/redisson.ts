@@ -23,7 +23,7 @@ import {
   reject,
   sendWrite,
   setTimer,
-  stopTimers,
+  stopTimer,
 } from './application.ts';
 import { count, inert, milliseconds, type OptionsOf, optionsInForce } from './options.ts';
 
@@ -83,7 +83,6 @@ interface Redisson {
   isReady: boolean;
   step: 'connection' | 'reply' | 'pause';
   attempt: number;
-  delayUs: number;
   /** Numbers of the writes that the master has not answered, oldest first. */
   sent: number[];
 }
@@ -113,7 +112,6 @@ function create(spec: ApplicationSpec): Redisson {
     isReady: false,
     step: 'connection',
     attempt: 0,
-    delayUs: 0,
     sent: [],
   };
 }
@@ -140,7 +138,7 @@ function askNext(client: Client, host: Host): void {
 }
 
 function endAsking(client: Client, host: Host): void {
-  stopTimers(client, [TIMER.asking]);
+  stopTimer(client, TIMER.asking);
   closeLine(host, client.own.sentinel);
   client.own.sentinel = null;
 }
@@ -192,7 +190,7 @@ function connect(client: Client, host: Host): void {
 function dropMaster(client: Client, host: Host): void {
   const { own } = client;
   if (own.step === 'connection') own.step = 'pause';
-  stopTimers(client, [TIMER.connecting]);
+  stopTimer(client, TIMER.connecting);
   closeLine(host, own.master);
   own.master = null;
   own.isReady = false;
@@ -210,13 +208,12 @@ function connectFailed(client: Client, host: Host, why: OwnRefusal): void {
 
 function execute(client: Client, host: Host): void {
   const { own } = client;
-  own.delayUs = retryDelayUs(client);
   if (own.isReady) {
     send(client, host);
     return;
   }
   own.step = 'connection';
-  setTimer(client, host, TIMER.command, own.delayUs);
+  setTimer(client, host, TIMER.command, retryDelayUs(client));
   if (own.master === null && own.masterAt !== null) connect(client, host);
 }
 
@@ -249,11 +246,11 @@ function commandDue(client: Client, host: Host): void {
 
 function pause(client: Client, host: Host): void {
   client.own.step = 'pause';
-  setTimer(client, host, TIMER.command, client.own.delayUs);
+  setTimer(client, host, TIMER.command, retryDelayUs(client));
 }
 
 function fail(client: Client, host: Host, why: OwnRefusal | string): void {
-  stopTimers(client, [TIMER.command]);
+  stopTimer(client, TIMER.command);
   reject(client, host, why);
 }
 
@@ -265,7 +262,7 @@ function onAnswer(client: Client, host: Host, reply: Reply): void {
   const sequence = own.sent.shift()!;
   if (!client.isWriting || sequence !== client.sequence || own.step !== 'reply') return;
   if (reply.kind !== 'error') {
-    stopTimers(client, [TIMER.command]);
+    stopTimer(client, TIMER.command);
     acknowledge(client, host);
     return;
   }
@@ -282,7 +279,7 @@ function onMasterReply(client: Client, host: Host, reply: Reply): void {
     return;
   }
   if (--line.greetings > 0) return;
-  stopTimers(client, [TIMER.connecting]);
+  stopTimer(client, TIMER.connecting);
   own.isReady = true;
   client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
   if (client.isWriting && own.step === 'connection') send(client, host);

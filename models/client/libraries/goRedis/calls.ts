@@ -4,19 +4,28 @@ import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { textsOf } from '../../discovery.ts';
 import { errorKind, type OwnRefusal } from '../../refusals.ts';
-import { acknowledge, type Endpoint, greet, isSame, NEVER, reject, sendWrite } from '../application.ts';
+import { acknowledge, type Endpoint, greet, isSame, reject, sendWrite } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
-import { abandonDial, hasTurn, release, startDial, takeIdle } from './pool.ts';
-import { type Call, type Client, type Failure, type GoRedis, type Pool, type Search, wait } from './state.ts';
+import { abandonDial, hasTurn, nextInTurn, release, startDial, takeIdle } from './pool.ts';
+import {
+  type Call,
+  type Client,
+  createCall,
+  type Failure,
+  type GoRedis,
+  type Pool,
+  type Search,
+  wait,
+} from './state.ts';
 
-export function begin(
-  client: Client,
-  host: Host,
-  pool: Pool,
-  search: Search | null = null,
-  wants: Call['wants'] = null,
-): void {
-  const call: Call = { pool, search, wants, step: 'turn', member: null, attempt: 0, dueUs: NEVER };
+export function write(client: Client, host: Host): void {
+  const call = client.own.calls[0]!;
+  call.attempt = 0;
+  attempt(client, host, call);
+}
+
+export function ask(client: Client, host: Host, pool: Pool, search: Search, wants: Call['wants']): void {
+  const call = createCall(pool, search, wants);
   client.own.calls.push(call);
   attempt(client, host, call);
 }
@@ -42,10 +51,9 @@ export function attempt(client: Client, host: Host, call: Call): void {
   }
 }
 
-/** Whoever has waited longest is next. */
 export function passOn(client: Client, host: Host, pool: Pool): void {
-  const next = client.own.calls.find((call) => call.pool === pool && call.step === 'turn');
-  if (next !== undefined && hasTurn(client, pool)) attempt(client, host, next);
+  const next = nextInTurn(client.own, pool);
+  if (next !== null && hasTurn(client, pool)) attempt(client, host, next);
 }
 
 function poolTimeoutUs({ own }: Client): number {
@@ -128,12 +136,10 @@ function end(
   const { own } = client;
   release(client, host, call, false);
   abandonDial(client, call);
-  // The usual case needs no new list; whoever walks the old one misses no other call.
-  if (own.calls.at(-1) === call) own.calls.pop();
-  else own.calls = own.calls.filter((other) => other !== call);
-  call.step = 'nothing';
-  call.dueUs = NEVER;
-  if (call.search !== null) own.errands.push({ kind: 'answer', call, found, endsSearch });
+  wait(call, host, 'nothing', null);
+  if (call.search === null) return;
+  own.calls = own.calls.filter((other) => other !== call);
+  own.errands.push({ kind: 'answer', call, found, endsSearch });
 }
 
 /** Nobody needs the answer any more; one that has been asked for is still waited for. */
@@ -170,6 +176,6 @@ function onWritten(client: Client, host: Host, call: Call, reply: Reply): void {
     failed(client, host, call, { why, isFinal: !client.own.habits.retriedAfter.includes(why) });
     return;
   }
-  end(client, host, call, false);
+  wait(call, host, 'nothing', null);
   acknowledge(client, host);
 }

@@ -7,18 +7,17 @@ import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { type Library, NEVER, setTimer } from '../application.ts';
-import { attempt, begin, failed, lineFailed, onReply, passOn, useMember } from './calls.ts';
+import { attempt, failed, lineFailed, onReply, passOn, useMember, write } from './calls.ts';
 import { greetAsListener, listenerLost, onAnnouncement, openListener } from './listener.ts';
 import { OPTIONS, OPTIONS_9_17 } from './options.ts';
 import { dialled, fill, onDue, tryFailed } from './pool.ts';
 import { expire, onAnswer, search } from './search.ts';
-import { type Client, create, type Errand, type GoRedis } from './state.ts';
+import { type Call, type Client, create, type Errand, type GoRedis } from './state.ts';
 
 /** Does what the parts have left to each other, in turn. */
 function runErrands(client: Client, host: Host): void {
   const { errands } = client.own;
-  for (let errand = errands.shift(); errand !== undefined; errand = errands.shift())
-    run(client, host, errand);
+  while (errands.length > 0) run(client, host, errands.shift()!);
 }
 
 function run(client: Client, host: Host, errand: Errand): void {
@@ -83,17 +82,19 @@ function earliest({ listensUs, calls, dials, searches }: GoRedis): number {
   return dueUs;
 }
 
-/** The program sleeps until the earliest of them is due, and may wake late. */
+/** The program sleeps until the earliest of them is due, and may wake late, or for one that is no more: most deadlines are never met. */
 function schedule(client: Client, host: Host): void {
   const { own } = client;
   const dueUs = earliest(own);
-  if (dueUs === own.sleepsUntilUs) return;
+  if (dueUs >= own.sleepsUntilUs) return;
   own.sleepsUntilUs = dueUs;
-  setTimer(client, host, 0, dueUs === NEVER ? null : Math.max(0, dueUs - host.nowUs));
+  setTimer(client, host, 0, Math.max(0, dueUs - host.nowUs));
 }
 
-const callOf = ({ calls }: GoRedis, connection: ConnectionId) =>
-  calls.find(({ member }) => member?.line.connection === connection);
+function callOf({ calls }: GoRedis, connection: ConnectionId): Call | undefined {
+  for (const call of calls) if (call.member?.line.connection === connection) return call;
+  return undefined;
+}
 
 const dialOf = ({ dials }: GoRedis, connection: ConnectionId) =>
   dials.find(({ line }) => line?.connection === connection);
@@ -114,7 +115,7 @@ export const goRedis: Library<GoRedis> = {
   },
 
   write(client, host) {
-    begin(client, host, client.own.master);
+    write(client, host);
     goOn(client, host);
   },
 

@@ -2,7 +2,7 @@
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { closeLine, type Endpoint, NEVER, openLine } from '../application.ts';
-import type { Call, Client, Dial, Failure, Member, Pool } from './state.ts';
+import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state.ts';
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
@@ -56,8 +56,13 @@ export function release(client: Client, host: Host, call: Call, isBroken: boolea
 }
 
 function passTurn({ own }: Client, pool: Pool): void {
-  if (own.calls.some((call) => call.pool === pool && call.step === 'turn'))
-    own.errands.push({ kind: 'turn', pool });
+  if (nextInTurn(own, pool) !== null) own.errands.push({ kind: 'turn', pool });
+}
+
+/** Whoever has waited longest. */
+export function nextInTurn({ calls }: GoRedis, pool: Pool): Call | null {
+  for (const call of calls) if (call.step === 'turn' && call.pool === pool) return call;
+  return null;
 }
 
 /** Makes connections in advance, `MinIdleConns` of them. */

@@ -5,7 +5,7 @@
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
 import type { Endpoint } from '../application.ts';
-import { begin, giveUpWaiting } from './calls.ts';
+import { ask, giveUpWaiting } from './calls.ts';
 import { changeMaster, leaveSentinel, openListener } from './listener.ts';
 import { closePool, connect, fill, tryFailed } from './pool.ts';
 import { type Call, type Client, createPool, type Dial, type Failure, type Search } from './state.ts';
@@ -22,7 +22,7 @@ function askOnce(client: Client, host: Host, asking: Search): void {
   asking.stage = 'once';
   if (chosen === null) queue(client, host, asking);
   else if (asking.isOver) endInVain(client, host, asking);
-  else begin(client, host, chosen, asking, 'master');
+  else ask(client, host, chosen, asking, 'master');
 }
 
 function queue(client: Client, host: Host, asking: Search): void {
@@ -43,7 +43,7 @@ function admit(client: Client, host: Host): void {
   } else {
     next.stage = 'twice';
     if (next.isOver) endInVain(client, host, next);
-    else begin(client, host, own.chosen, next, 'master');
+    else ask(client, host, own.chosen, next, 'master');
   }
 }
 
@@ -60,7 +60,7 @@ function askAll(client: Client, host: Host, asking: Search): void {
   for (const { sentinel } of inTurn) {
     const pool = createPool(sentinel);
     fill(client, host, pool);
-    begin(client, host, pool, asking, 'master');
+    ask(client, host, pool, asking, 'master');
   }
 }
 
@@ -98,7 +98,7 @@ function choose(client: Client, host: Host, asking: Search, pool: Call['pool'], 
   asking.isOver = true;
   client.own.chosen = pool;
   giveUpWaiting(client, host, asking);
-  begin(client, host, pool, asking, 'others');
+  ask(client, host, pool, asking, 'others');
 }
 
 function endSurveyIfDone(client: Client, host: Host, asking: Search): void {

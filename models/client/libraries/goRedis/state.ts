@@ -101,6 +101,7 @@ export interface GoRedis {
   listener: Line | null;
   /** When the listener connects again. */
   listensUs: number;
+  /** The first is the application's, for one write after the other; those to sentinels are here while they last. */
   calls: Call[];
   dials: Dial[];
   searches: Search[];
@@ -122,17 +123,22 @@ export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   isClosed: false,
 });
 
+export function createCall(pool: Pool, search: Call['search'], wants: Call['wants']): Call {
+  return { pool, search, wants, step: 'nothing', member: null, attempt: 0, dueUs: NEVER };
+}
+
 export function create({ options, version, sentinels }: ApplicationSpec): GoRedis {
+  const master = createPool(null);
   return {
     options: optionsInForce(version === '9.17' ? OPTIONS_9_17 : OPTIONS, options),
     habits: HABITS[version]!,
-    master: createPool(null),
+    master,
     masterAt: null,
     sentinels: [...sentinels],
     chosen: null,
     listener: null,
     listensUs: NEVER,
-    calls: [],
+    calls: [createCall(master, null, null)],
     dials: [],
     searches: [],
     choosing: null,

@@ -1,6 +1,6 @@
 /** With `failoverDetector` ioredis listens for +switch-master. */
 import type { Host } from '../../../process.ts';
-import { closeLine, greet, isSame, openLine, stopTimers } from '../application.ts';
+import { closeLine, greet, isSame, openLine, stopTimer } from '../application.ts';
 import { type Client, TIMER, waitFor } from './state.ts';
 
 /** Listens to so many sentinels, the one that named the master first. */
@@ -19,7 +19,7 @@ export function listen(client: Client, host: Host): void {
 }
 
 export function stopListening(client: Client, host: Host): void {
-  stopTimers(client, [TIMER.listen]);
+  stopTimer(client, TIMER.listen);
   for (const line of client.own.listeners.splice(0)) closeLine(host, line);
 }
 

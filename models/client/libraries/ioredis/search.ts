@@ -3,7 +3,7 @@ import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { textsOf } from '../../discovery.ts';
-import { closeLine, compute, greet, isSame, NEVER, openLine, setTimer, stopTimers } from '../application.ts';
+import { closeLine, compute, greet, isSame, NEVER, openLine, setTimer, stopTimer } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
 import { type Client, isReader, TIMER, waitFor } from './state.ts';
 import { giveUp, openStream } from './stream.ts';
@@ -86,7 +86,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
 /** It has said what it knows. */
 function leaveSentinel(client: Client, host: Host): void {
   const { own } = client;
-  stopTimers(client, [TIMER.asking]);
+  stopTimer(client, TIMER.asking);
   compute(client, host, QUESTION_US);
   closeLine(host, own.asked);
   own.asked = null;

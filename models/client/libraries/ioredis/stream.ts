@@ -12,7 +12,7 @@ import {
   sendWrite,
   setTimer,
   settle,
-  stopTimers,
+  stopTimer,
 } from '../application.ts';
 import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './listeners.ts';
@@ -32,7 +32,7 @@ export function openStream(client: Client, host: Host, endpoint: Endpoint): void
 
 export function onStreamConnected(client: Client, host: Host): void {
   const { own } = client;
-  stopTimers(client, [TIMER.connecting]);
+  stopTimer(client, TIMER.connecting);
   own.status = 'greeting';
   own.isStranded = own.sent.length > 0;
   greet(host, own.stream!, client.spec);
@@ -107,7 +107,8 @@ export function destroyStream(client: Client, host: Host): void {
 
 export function onStreamClosed(client: Client, host: Host, why: OwnRefusal): void {
   const { own } = client;
-  stopTimers(client, [TIMER.connecting, TIMER.silence, TIMER.ending, TIMER.readyCheck]);
+  for (const timer of [TIMER.connecting, TIMER.silence, TIMER.ending, TIMER.readyCheck])
+    stopTimer(client, timer);
   compute(client, host, FAILURE_US);
   stopListening(client, host);
   own.stream = null;

@@ -6,7 +6,7 @@
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import type { OwnRefusal } from '../../refusals.ts';
-import { type Endpoint, isSame, type Library, reject, setTimer, settle, stopTimers } from '../application.ts';
+import { type Endpoint, isSame, type Library, reject, setTimer, settle, stopTimer } from '../application.ts';
 import { endpointsOf, hasFlag, toldOf } from '../sentinelReplies.ts';
 import { OPTIONS } from './options.ts';
 import {
@@ -242,7 +242,7 @@ function failCommand(client: Client, host: Host, { use, sent }: Peer, why: OwnRe
 }
 
 function retry(client: Client, host: Host, why: OwnRefusal | string): void {
-  stopTimers(client, [TIMER.command]);
+  stopTimer(client, TIMER.command);
   if (++client.own.failures > client.own.options.maxCommandRediscovers) reject(client, host, why);
   else survey(client, host);
 }

@@ -22,7 +22,7 @@ import {
   reject,
   sendWrite,
   setTimer,
-  stopTimers,
+  stopTimer,
 } from '../application.ts';
 import { optionsInForce } from '../options.ts';
 import { allTold, endpointsOf, hasFlag } from '../sentinelReplies.ts';
@@ -302,7 +302,7 @@ function raise(client: Client, host: Host, why: OwnRefusal | string): void {
 // --- What it hears ----------------------------------------------------------------------------------------------
 
 function stepFailed(client: Client, host: Host, why: OwnRefusal): void {
-  stopTimers(client, [TIMER.blocked]);
+  stopTimer(client, TIMER.blocked);
   if (client.own.step === 'sentinel') skipSentinel(client, host);
   else if (client.own.step === 'master') connectFailed(client, host, why);
   else commandFailed(client, host, why);
