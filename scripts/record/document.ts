@@ -77,9 +77,13 @@ export function documentOf({ scenario, seed }: Plan, seen: Seen): RunDocument {
 }
 
 /** What the scenario asks for that a recording leaves out. */
-function leftOut({ deployment }: Plan['scenario']): string[] {
+function leftOut({ deployment, clients }: Plan['scenario']): string[] {
   const fixed = [...deployment.redis, ...deployment.sentinels].filter(
     ({ configFile }) => configFile !== 'writable',
   );
-  return fixed.map(({ name }) => `${name}: its configuration file can be rewritten here`);
+  const loaded = clients.filter(({ busy }) => busy !== undefined);
+  return [
+    ...fixed.map(({ name }) => `${name}: its configuration file can be rewritten here`),
+    ...loaded.map(({ name }) => `${name}: its core is as busy as this machine was`),
+  ];
 }

@@ -1,7 +1,7 @@
 /** From a scenario to a world: machines, addresses, processes and the state they start from. */
 
 import { clientBehaviour } from '../../models/client/client.ts';
-import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
+import type { ApplicationSpec, Shares } from '../../models/client/libraries/application.ts';
 import { findLibrary, libraryBehaviour } from '../../models/client/libraries/index.ts';
 import { type OperatorSpec, operatorBehaviour } from '../../models/client/operator.ts';
 import type { ClientSpec } from '../../models/client/state.ts';
@@ -153,7 +153,11 @@ function sentinelFor(plan: ClientPlan, node: string, scenario: Scenario, sites: 
 }
 
 /** A client that writes through a library gets what the plain one gets, and the library. */
-function applicationSpec(spec: ClientSpec, { like, options }: LibraryPlan): ApplicationSpec {
+function applicationSpec(
+  spec: ClientSpec,
+  { like, options }: LibraryPlan,
+  busy: Shares | undefined,
+): ApplicationSpec {
   const { name, task, masterName, sentinels, firstWriteUs, user, password } = spec;
   const { library, version } = findLibrary(like)!;
   const writeUs = spec.writeUs!;
@@ -169,14 +173,15 @@ function applicationSpec(spec: ClientSpec, { like, options }: LibraryPlan): Appl
     library,
     version,
     options,
+    busy: busy ?? null,
   };
 }
 
-function clientProgram({ library }: ClientPlan, spec: ClientSpec, machine: number): Program {
+function clientProgram({ library, busy }: ClientPlan, spec: ClientSpec, machine: number): Program {
   const times = { bootUs: NO_BOOT_TIME, killTeardownUs: DEFAULT_MACHINE.killTeardownUs };
   return library === undefined
     ? program(spec.name, machine, 0, clientBehaviour, spec, times)
-    : program(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library), times);
+    : program(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library, busy), times);
 }
 
 /** Each connection of a pool is served by a process of its own, the first under the client's name. */

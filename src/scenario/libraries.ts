@@ -1,4 +1,5 @@
 /** The client library that a client of a scenario file writes through, with its options. */
+import type { Shares } from '../../models/client/libraries/application.ts';
 import { findLibrary, LIBRARY_NAMES } from '../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../models/client/libraries/options.ts';
 import { suggestion } from '../config/nearest.ts';
@@ -48,13 +49,27 @@ function checkOthers(node: YamlNode, problems: Problems): void {
   }
 }
 
+/** `30%` or `0%..60%`, which the schema has already checked. */
+function sharesOf(text: string): Shares {
+  const shares = text.split('..').map((percent) => Number.parseInt(percent, 10) / 100);
+  return { least: Math.min(...shares), most: Math.max(...shares) };
+}
+
+/** As a file has it. */
+export function busyValue({ busy }: Pick<ClientPlan, 'busy'>): string | undefined {
+  if (busy === undefined) return undefined;
+  return [...new Set([busy.least, busy.most])].map((share) => `${Math.round(share * 100)}%`).join('..');
+}
+
 /** Nothing for the plain client. */
-export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan, 'library'> {
+export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan, 'library' | 'busy'> {
   const like = child(node, 'like');
   const options = child(node, 'options');
+  const busy = child(node, 'busy');
   if (like?.kind !== 'scalar') {
-    if (options === undefined) return {};
-    addError(problems, options.at, 'options belong to a client library', { expected: 'like: ioredis' });
+    const way = { expected: 'like: ioredis' };
+    if (options !== undefined) addError(problems, options.at, 'options belong to a client library', way);
+    if (busy !== undefined) addError(problems, busy.at, 'busy is simulated for client libraries only', way);
     return {};
   }
   const known = findLibrary(like.text);
@@ -69,5 +84,6 @@ export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan
   checkOthers(node, problems);
   if (options !== undefined) checkOptions(options, known.options, problems);
   const written = (options === undefined ? {} : toPlain(options)) as LibraryPlan['options'];
-  return { library: { like: like.text, options: written } };
+  const library = { like: like.text, options: written };
+  return busy?.kind === 'scalar' ? { library, busy: sharesOf(busy.text) } : { library };
 }

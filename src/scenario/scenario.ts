@@ -1,4 +1,5 @@
 /** A scenario, read and checked: what is built, what happens to it when, and what is expected of it. */
+import type { Shares } from '../../models/client/libraries/application.ts';
 import type { Task } from '../../models/client/tasks.ts';
 import type { Range } from '../../models/random.ts';
 import type { Deployment } from '../config/deployment.ts';
@@ -38,6 +39,8 @@ export interface ClientPlan {
   readonly fromUs: number;
   /** The client library that it writes through; the plain client of the simulator when this is left out. */
   readonly library?: LibraryPlan;
+  /** For this share of its time the application's core has other work; as on a recorded machine when this is left out. */
+  readonly busy?: Shares;
 }
 
 export interface LibraryPlan {

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { verbSchemas } from '../verbs/written.ts';
 import { madeOnce } from './madeOnce.ts';
 import {
+  busy,
   conditions,
   count,
   duration,
@@ -134,6 +135,7 @@ const clientSchema = madeOnce(() =>
       .record(z.string(), z.unknown(), { error: 'options of the client library are expected' })
       .optional()
       .meta({ description: 'the options of that library, by their own names' }),
+    busy: busy.optional(),
   }),
 );
 

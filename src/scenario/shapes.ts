@@ -76,6 +76,14 @@ const loss = z
   )
   .meta({ id: 'loss', description: 'part of the packets that is lost: 0.02 or 2%' });
 
+const BUSY_ERROR = { error: 'a percentage from 0% to 95%, or a range such as 0%..60% is expected' };
+
+/** The queue for a core that is always busy has no end. */
+export const busy = z
+  .string(BUSY_ERROR)
+  .regex(/^([1-8]?\d|9[0-5])%(\.\.([1-8]?\d|9[0-5])%)?$/, BUSY_ERROR)
+  .meta({ description: "for so much of its time the application's core has other work: 30%, or 0%..60%" });
+
 export const conditions = {
   latency: duration.optional(),
   jitter: duration.optional(),

@@ -7,6 +7,7 @@ import type { PreparedRun } from '../run/prepare.ts';
 import { conditionsValue } from '../scenario/conditions.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../scenario/defaults.ts';
 import { durationText } from '../scenario/durations.ts';
+import { busyValue } from '../scenario/libraries.ts';
 import type { ClientPlan, NetworkPlan } from '../scenario/scenario.ts';
 import { targetValue } from '../scenario/targets.ts';
 import { taskValue } from '../scenario/tasks.ts';
@@ -53,6 +54,7 @@ function clientValue(client: ClientPlan): Record<string, unknown> {
     name: client.name,
     like: client.library?.like,
     options: client.library?.options,
+    busy: busyValue(client),
     at: client.at,
     discover: client.discover,
     master: client.master,

@@ -8,6 +8,7 @@ interface Given {
   readonly like: string;
   readonly options?: object;
   readonly discover?: readonly string[];
+  readonly busy?: string;
 }
 
 /** What an application saw, and its longest time without a write in seconds. */
@@ -211,6 +212,15 @@ test('go-redis with MinIdleConns finds its next connection as dead as the last, 
   const timeline = [{ at: '0s', isolate: 'r1' }];
   expect(seen({ like: 'go-redis' }, timeline, 20).outageS).toBeGreaterThan(10);
   expect(seen({ like: 'go-redis', options: { MinIdleConns: 2 } }, timeline, 20).outageS).toBeLessThan(9);
+});
+
+test('node-redis in a planned failover mostly has no gap on a machine with time to spare, and one on a very busy machine', () => {
+  const timeline = [{ at: '0s', command: ['s2', 'SENTINEL', 'FAILOVER', 'mymaster'] }];
+  const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
+  const withGap = (busy: string) =>
+    seeds.filter((seed) => seen({ like: 'node-redis', busy }, timeline, 4, seed).outageS > 0).length;
+  expect(withGap('0%..60%')).toBeLessThan(100);
+  expect(withGap('90%')).toBeGreaterThan(190);
 });
 
 test('go-redis that listens to the leader of a planned failover goes on with the old master, but for ConnMaxLifetime', () => {

@@ -27,6 +27,10 @@ test.each([
   ['connect: r1, blpop: jobs, listen: news', 'a client does one thing: blpop or listen'],
   ['connect: r1, rpush: jobs', 'how often does it rpush?'],
   ['like: ioredis, write: 1s, reads: 1s', 'this client does one thing: write or reads'],
+  ['like: ioredis, write: 1s, busy: 0%..95%', ''],
+  ['like: ioredis, write: 1s, busy: 100%', 'tasks.yaml:3:50: error'],
+  ['like: ioredis, write: 1s, busy: 0.5', 'a percentage from 0% to 95%, or a range such as 0%..60%'],
+  ['connect: r1, write: 1s, busy: 50%', 'busy is simulated for client libraries only'],
   ['connect: r1, write: 1s, connections: 0', 'a number of connections from 1 to 100 is expected'],
 ])('a client with %s: %s', (client, problem) => {
   if (problem === '') expect(problemsOf(client)).toBe('');

@@ -65,6 +65,15 @@ describe('a counterexample around a deployment', () => {
   });
 
   it.each([
+    { least: 0.57, most: 0.57 },
+    { least: 0, most: 0.6 },
+  ])('keeps how busy the machine of an application is: %o', (busy) => {
+    const clients = [{ ...scenario.clients[0]!, library: { like: 'ioredis', options: {} }, busy }];
+    const text = textOf({ ...scenario, clients }, { kind: 'deployment', path });
+    expect(parseScenario(text, 'found.yaml').clients).toEqual(clients);
+  });
+
+  it.each([
     ['.', './examples/redis-ha'],
     ['examples/redis-ha', '.'],
     ['examples/ci', '../redis-ha'],

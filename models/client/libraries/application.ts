@@ -25,6 +25,14 @@ export interface ApplicationSpec {
   readonly version: string;
   /** As written. */
   readonly options: unknown;
+  /** What {@link Application.busy} is drawn from; null: its machine is not known. */
+  readonly busy: Shares | null;
+}
+
+/** From so much of the time to so much. */
+export interface Shares {
+  readonly least: number;
+  readonly most: number;
 }
 
 /** `Own` is what the library remembers. */
@@ -98,7 +106,7 @@ export function createApplication<Own>(
     timers: library.timers.map(() => NEVER),
     luck,
     timerLatenessUs: drawFrom(luck, TIMER_LATENESS_US),
-    busy: drawBusy(queueLuck),
+    busy: drawBusy(queueLuck, spec.busy === null ? BUSY_SHARES : [spec.busy]),
     queueLuck,
   };
 }
@@ -205,17 +213,17 @@ function oversleepUs(application: Application, delayUs: number): number {
 
 /**
  * For so much of its time a core is busy with other programs, on two machines that were recorded (docs/fidelity.md): beside two
- * clusters, and beside the applications of `clients-crash`, `clients-freeze` and `clients-unreachable`.
+ * clusters, and beside the applications of `clients-crash`, `clients-freeze` and `clients-unreachable`. An application whose machine
+ * is not known runs on one like these.
  */
 const BUSY_SHARES = [
   { least: 0, most: 0.6 },
   { least: 0.84, most: 0.94 },
 ] as const;
 
-/** Each application runs on one like these. */
-function drawBusy(luck: RandomStream): number {
-  const drawn = (drawUint32(luck) / 0x100000000) * BUSY_SHARES.length;
-  const { least, most } = BUSY_SHARES[Math.floor(drawn)]!;
+function drawBusy(luck: RandomStream, machines: readonly Shares[]): number {
+  const drawn = (drawUint32(luck) / 0x100000000) * machines.length;
+  const { least, most } = machines[Math.floor(drawn)]!;
   return least + (most - least) * (drawn % 1);
 }
 
