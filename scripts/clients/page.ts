@@ -188,7 +188,8 @@ ${guardTable(table, guarded, chosen)}
 
 One master, two replicas and three Sentinels, each on a machine of its own; quorum 2, \`down-after-milliseconds\` ${setting(downAfterSec * 1000)},
 \`failover-timeout\` ${setting(failoverTimeoutSec * 1000)}. Every application writes a key of its own every ${setting(writeMs)}, the next one when the last is answered or has failed. All
-of them are played side by side by the simulator, each fault with ${SEEDS} seeds; the table has the medians.
+of them are played side by side by the simulator, each fault with ${SEEDS} seeds; the table has the medians. In half of the seeds an application's machine is very busy
+(\`busy\`, [waiting.md](waiting.md)): node-redis then has a gap in a planned failover, and on a quiet one mostly none.
 
 ${faults.join('\n')}
 

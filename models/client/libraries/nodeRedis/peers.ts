@@ -1,6 +1,6 @@
 /** The client objects of node-redis, one for each connection, to servers and sentinels alike: how they connect, time out, ping and try again. */
 import type { Host } from '../../../process.ts';
-import { drawUint32 } from '../../../random.ts';
+import { drawFrom, drawUint32 } from '../../../random.ts';
 import {
   closeLine,
   compute,
@@ -18,8 +18,8 @@ import { type Client, type Peer, TIMER, type Use } from './state.ts';
 
 /** What it computes for a client object. */
 const CREATION_US = 1500;
-/** For another server than the last one was for it needs a class of its own. */
-const CLASS_US = 27_000;
+/** For another server than the last one was for it needs a class of its own; some of them cost a collection of garbage. */
+const CLASS_US = { min: 24_000, max: 66_000 };
 /** Among the numbers of commands. */
 const PING = -1;
 
@@ -32,7 +32,11 @@ function optionsOf({ own: { options } }: Client, { use }: Peer) {
 export function createPeer(client: Client, host: Host, use: Use, endpoint: Endpoint): Peer {
   const { own } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
-  compute(client, host, CREATION_US + (own.preparedFor === address ? 0 : CLASS_US));
+  compute(
+    client,
+    host,
+    CREATION_US + (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_US)),
+  );
   own.preparedFor = address;
   const peer: Peer = {
     use,
