@@ -15,8 +15,8 @@ const TABLE = /(<!-- conformance -->\n)[\s\S]*?(<!-- end -->)/;
 
 const flags = new Set(process.argv.slice(2).filter((word) => word.startsWith('--')));
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
-const seeds = Number(words[0] ?? 200);
-const names = words.length > 1 ? words.slice(1) : SCENARIOS;
+const seeds = /^[1-9]\d*$/.test(words[0] ?? '') ? Number(words.shift()) : 200;
+const names = words.length > 0 ? words : SCENARIOS;
 const wantsTable = flags.has('--summary') || flags.has('--write');
 
 const comparisons = names.map((name) => {
