@@ -42,6 +42,12 @@ function usualGapUs(atUs: readonly number[]): number {
   return Math.max(GAP_US, 4 * median);
 }
 
+/** Who was there at time zero and had got nothing yet has waited since then, at least. */
+function waitsOf(atUs: readonly number[], { zeroUs, startUs, endUs }: Times): [number, number][] {
+  const isLate = startUs <= zeroUs && (atUs[0] ?? zeroUs) > zeroUs;
+  return gapsOf(isLate ? [zeroUs, ...atUs] : atUs, zeroUs, startUs, endUs, usualGapUs(atUs));
+}
+
 /** `records`: one for each of its connections; `all`: those of every client. */
 export function measureClient(
   records: readonly WriteRecord[],
@@ -89,17 +95,13 @@ function refusalsOf(records: readonly WriteRecord[]): readonly Refusals[] {
   return [...byKind.values()].sort((a, b) => a.firstUs - b.firstUs);
 }
 
-function receivedOf(
-  records: readonly WriteRecord[],
-  { zeroUs, startUs, endUs }: Times,
-  all: readonly WriteRecord[],
-): RunReceived {
+function receivedOf(records: readonly WriteRecord[], times: Times, all: readonly WriteRecord[]): RunReceived {
   const atUs = merged(records.map(({ received }) => received!.atUs));
   return {
     wanted: records[0]!.received!.wanted,
     count: atUs.length,
-    gaps: gapsOf(atUs, zeroUs, startUs, endUs, usualGapUs(atUs)),
-    missed: records.reduce((sum, record) => sum + missedBy(record, endUs, all), 0),
+    gaps: waitsOf(atUs, times),
+    missed: records.reduce((sum, record) => sum + missedBy(record, times.endUs, all), 0),
     again: records.reduce((sum, record) => sum + doubledFor(record, all), 0),
   };
 }
@@ -135,11 +137,10 @@ function doubledFor({ task, received }: WriteRecord, all: readonly WriteRecord[]
   return received!.texts.filter((text, index) => received!.atUs[index]! > firstUs.get(text)!).length;
 }
 
-function connectionsOf(records: readonly WriteRecord[], { zeroUs, startUs, endUs }: Times): RunConnections {
+function connectionsOf(records: readonly WriteRecord[], times: Times): RunConnections {
+  const { zeroUs, startUs, endUs } = times;
   const gaps = records.map(({ ackedAtUs, received }) =>
-    received === null
-      ? gapsOf(ackedAtUs, zeroUs, startUs, endUs)
-      : gapsOf(received.atUs, zeroUs, startUs, endUs, usualGapUs(received.atUs)),
+    received === null ? gapsOf(ackedAtUs, zeroUs, startUs, endUs) : waitsOf(received.atUs, times),
   );
   const endMs = toMs(endUs - zeroUs);
   const ended = gaps.flat().filter(([, until]) => until < endMs);

@@ -80,6 +80,11 @@ describe('a machine that vanishes with the master', () => {
 });
 
 describe('a master that crashes', () => {
+  test('who has got nothing before it has a gap all the same', () => {
+    const [late] = seen([{ listen: 'news', from: '0s' }], CRASH, 20);
+    expect(longestS(late!)).toBeGreaterThan(5);
+  });
+
   test('everybody who waits goes on with the next one', () => {
     const likes = [{}, ...['ioredis', 'node-redis', 'redis-py', 'jedis'].map((like) => ({ like }))];
     const given = likes.flatMap((like) => [
