@@ -74,11 +74,13 @@ function meetDeadlines(client: Client, host: Host, dueUs: number): void {
   if (own.listensUs === dueUs) openListener(client, host);
 }
 
+/** Asked twice for each write; by index, it is small enough for V8 to inline. */
 function earliest({ listensUs, calls, dials, searches }: GoRedis): number {
   let dueUs = listensUs;
-  for (const each of calls) if (each.dueUs < dueUs) dueUs = each.dueUs;
-  for (const each of dials) if (each.dueUs < dueUs) dueUs = each.dueUs;
-  for (const each of searches) if (!each.isOver && each.endsUs < dueUs) dueUs = each.endsUs;
+  for (let i = 0; i < calls.length; i++) dueUs = Math.min(dueUs, calls[i]!.dueUs);
+  for (let i = 0; i < dials.length; i++) dueUs = Math.min(dueUs, dials[i]!.dueUs);
+  for (let i = 0; i < searches.length; i++)
+    if (!searches[i]!.isOver) dueUs = Math.min(dueUs, searches[i]!.endsUs);
   return dueUs;
 }
 
@@ -92,8 +94,7 @@ function schedule(client: Client, host: Host): void {
 }
 
 function callOf({ calls }: GoRedis, connection: ConnectionId): Call | undefined {
-  for (const call of calls) if (call.member?.line.connection === connection) return call;
-  return undefined;
+  return calls.find(({ member }) => member?.line.connection === connection);
 }
 
 const dialOf = ({ dials }: GoRedis, connection: ConnectionId) =>

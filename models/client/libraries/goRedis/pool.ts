@@ -8,13 +8,18 @@ import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state
 
 /** `PoolSize` connections may be in use or being made at once. */
 export function hasTurn({ own }: Client, pool: Pool): boolean {
-  let taken = 0;
-  for (const call of own.calls) if (call.pool === pool && usesConnection(call)) taken++;
-  for (const dial of own.dials) if (dial.pool === pool && dial.purpose !== 'probe') taken++;
-  return taken < own.options.PoolSize;
+  const { calls, dials, options } = own;
+  return calls.length + dials.length < options.PoolSize || turnsTaken(own, pool) < options.PoolSize;
 }
 
-const usesConnection = ({ member, step }: Call) => member !== null || step === 'takes';
+function turnsTaken(own: GoRedis, pool: Pool): number {
+  const dials = own.dials.filter((dial) => dial.pool === pool && dial.purpose !== 'probe');
+  return inUse(own, pool) + dials.length;
+}
+
+function inUse({ calls }: GoRedis, pool: Pool): number {
+  return calls.filter((call) => call.pool === pool && (call.member !== null || call.step === 'takes')).length;
+}
 
 /** So many that have ended meanwhile are thrown away before a new one is made. */
 const TRIES = 3;
@@ -61,19 +66,21 @@ function passTurn({ own }: Client, pool: Pool): void {
 
 /** Whoever has waited longest. */
 export function nextInTurn({ calls }: GoRedis, pool: Pool): Call | null {
-  for (const call of calls) if (call.step === 'turn' && call.pool === pool) return call;
-  return null;
+  return calls.find((call) => call.step === 'turn' && call.pool === pool) ?? null;
 }
 
 /** Makes connections in advance, `MinIdleConns` of them. */
 export function fill(client: Client, host: Host, pool: Pool): void {
-  const { calls, dials, options } = client.own;
+  if (pool.idle.length < client.own.options.MinIdleConns) dialAhead(client, host, pool);
+}
+
+function dialAhead(client: Client, host: Host, pool: Pool): void {
+  const { dials, options } = client.own;
   const { MinIdleConns, PoolSize } = options;
-  if (MinIdleConns === 0 || pool.isClosed || pool.failedDials >= PoolSize) return;
+  if (pool.isClosed || pool.failedDials >= PoolSize) return;
   const coming = dials.filter((dial) => dial.pool === pool && dial.purpose === 'idle').length;
-  const used = calls.filter((call) => call.pool === pool && usesConnection(call)).length;
   const there = pool.idle.length + coming;
-  const wanted = Math.min(MinIdleConns - there, PoolSize - there - used);
+  const wanted = Math.min(MinIdleConns - there, PoolSize - there - inUse(client.own, pool));
   for (let i = 0; i < wanted && hasTurn(client, pool); i++) startDial(client, host, pool, 'idle', null);
 }
 
