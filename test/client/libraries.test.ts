@@ -223,6 +223,24 @@ test('node-redis in a planned failover mostly has no gap on a machine with time 
   expect(withGap('90%')).toBeGreaterThan(190);
 });
 
+test('node-redis beside four busy loops a core waits about a second in a planned failover, as its helper threads share its turn', () => {
+  const timeline = [{ at: '0s', command: ['s2', 'SENTINEL', 'FAILOVER', 'mymaster'] }];
+  const given = { like: 'node-redis', busy: '80%' };
+  const outages = Array.from({ length: 40 }, (_, index) => seen(given, timeline, 5, index + 1).outageS);
+  // Recorded: 0.9 to 1.2 s.
+  expect(median(outages)).toBeGreaterThan(0.9);
+  expect(median(outages)).toBeLessThan(1.2);
+});
+
+test('ioredis beside three busy loops a core writes less often, and so loses fewer writes after a hang', () => {
+  const timeline = [{ at: '0s', pause: 'r1', for: '14s' }];
+  const lostWith = (busy: string) => seen({ like: 'ioredis', busy }, timeline, 32).lost!.count;
+  // Recorded: 440 to 459.
+  expect(lostWith('75%')).toBeGreaterThan(430);
+  expect(lostWith('75%')).toBeLessThan(465);
+  expect(lostWith('0%')).toBeGreaterThan(480);
+});
+
 test('go-redis that listens to the leader of a planned failover goes on with the old master, but for ConnMaxLifetime', () => {
   const timeline = [{ at: '0s', command: ['s2', 'SENTINEL', 'FAILOVER', 'mymaster'] }];
   const lostWith = (options: object) =>

@@ -6,7 +6,7 @@ import { readRuns, scenarioOf } from './recordings.ts';
 /** Long enough for any machine. */
 const PATIENCE_MS = 600_000;
 
-test.each(['clients-crash', 'clients-freeze', 'clients-unreachable', 'clients-pools'])(
+test.each(['clients-crash', 'clients-freeze', 'clients-unreachable', 'clients-pools', 'clients-quiet'])(
   '%s: every recorded outage is among the simulated ones, and the medians agree',
   (name) => {
     const compared = compareOutages(scenarioOf(name), readRuns(name), seedsFor(name));

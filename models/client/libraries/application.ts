@@ -183,9 +183,10 @@ export function sendWrite(
 
 // --- Timers -----------------------------------------------------------------------------------------------------
 
-/** How late a timer of this program fires, this time. */
-function lateness({ luck, timerLatenessUs }: Application): number {
-  return drawBelow(luck, timerLatenessUs);
+/** How late the program wakes for its next write, this time. */
+function lateness(application: Application): number {
+  const lateUs = drawBelow(application.luck, application.timerLatenessUs);
+  return takesTurns(application) ? lateUs + ahead(application) * WAKING_TURN_US : lateUs;
 }
 
 /** Linux lets a program sleep up to 0.1 % longer than it asks for, but not one with real-time priority, which no other one holds up either. */
@@ -227,6 +228,14 @@ function drawBusy(luck: RandomStream, machines: readonly Shares[]): number {
   return least + (most - least) * (drawn % 1);
 }
 
+/**
+ * A share that is stated is that of others who compute without end, beside a container or a service: all its threads have one turn, and
+ * it queues before each write. The recordings behind {@link BUSY_SHARES} show neither.
+ */
+function takesTurns({ spec }: Application): boolean {
+  return spec.busy !== null;
+}
+
 /** Linux lets a program compute for so long while others wait, and for so long while one wakes. */
 const TURN_US = 3000;
 const WAKING_TURN_US = 750;
@@ -246,6 +255,11 @@ export function compute(application: Application, host: Host, durationUs: number
     elapsedUs += Math.min(restUs, TURN_US) * (1 + ahead(application));
   }
   host.stall(elapsedUs);
+}
+
+/** What the work of its other threads costs a program: they run beside it only where a core is free. */
+export function helpersCostUs(application: Application, durationUs: number): number {
+  return takesTurns(application) ? Math.round(durationUs * application.busy) : 0;
 }
 
 // --- Connections ------------------------------------------------------------------------------------------------

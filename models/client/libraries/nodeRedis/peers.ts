@@ -7,6 +7,7 @@ import {
   type Endpoint,
   firesAtUs,
   greet,
+  helpersCostUs,
   NEVER,
   openLine,
   sendWrite,
@@ -20,6 +21,8 @@ import { type Client, type Peer, TIMER, type Use } from './state.ts';
 const CREATION_US = 1500;
 /** For another server than the last one was for it needs a class of its own; some of them cost a collection of garbage. */
 const CLASS_US = { min: 24_000, max: 66_000 };
+/** Node's helper threads compile and collect garbage for so much of that time again. */
+const HELPERS = 0.6;
 /** Among the numbers of commands. */
 const PING = -1;
 
@@ -32,11 +35,8 @@ function optionsOf({ own: { options } }: Client, { use }: Peer) {
 export function createPeer(client: Client, host: Host, use: Use, endpoint: Endpoint): Peer {
   const { own } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
-  compute(
-    client,
-    host,
-    CREATION_US + (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_US)),
-  );
+  const workUs = CREATION_US + (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_US));
+  compute(client, host, workUs + helpersCostUs(client, workUs * HELPERS));
   own.preparedFor = address;
   const peer: Peer = {
     use,
