@@ -13,12 +13,15 @@ export function hasTurn({ own }: Client, pool: Pool): boolean {
 }
 
 function turnsTaken(own: GoRedis, pool: Pool): number {
-  const dials = own.dials.filter((dial) => dial.pool === pool && dial.purpose !== 'probe');
-  return inUse(own, pool) + dials.length;
+  let taken = inUse(own, pool);
+  for (const dial of own.dials) if (dial.pool === pool && dial.purpose !== 'probe') taken++;
+  return taken;
 }
 
 function inUse({ calls }: GoRedis, pool: Pool): number {
-  return calls.filter((call) => call.pool === pool && (call.member !== null || call.step === 'takes')).length;
+  let used = 0;
+  for (const call of calls) if (call.pool === pool && (call.member !== null || call.step === 'takes')) used++;
+  return used;
 }
 
 /** So many that have ended meanwhile are thrown away before a new one is made. */
