@@ -1,0 +1,75 @@
+/** Runs every command of the built CLI on the examples, at fixed seeds, and compares all output with a saved copy. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { expectGoldenFile } from '../../support/golden.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const CLI = resolve('dist/cli.js');
+const EXAMPLE = 'examples/redis-ha';
+const SCENARIO = 'examples/scenarios/master-kill.yaml';
+const SHELL_INPUT = 'docker ps\nsleep 20\ndocker stop odoo19_redis_master\nsleep 10\nexit\n';
+const LOGS = readdirSync('test/import/fixtures/three-hosts')
+  .filter((name) => name.endsWith('.log'))
+  .sort()
+  .map((name) => `logs/${name}`);
+
+/** Each of these is saved as text and as JSON. */
+const WITH_JSON = {
+  run: `run ${EXAMPLE} --seed 1`,
+  'run-scenario': `run ${SCENARIO} --seed 2`,
+  check: `check ${EXAMPLE}`,
+  'check-invalid': 'check examples/redis-ha-as-written',
+  test: `test ${EXAMPLE} --runs 40 --workers 1`,
+  survive: `survive ${EXAMPLE} --runs 1`,
+  explore: `explore ${EXAMPLE} --vary down-after-milliseconds=2s --runs 1 --workers 1`,
+  alerts: `alerts examples/alerts/six-triggers.yml ${EXAMPLE} --runs 1`,
+  explain: 'explain examples/scenarios/sentinels-lost-quorum.yaml',
+  compare: `compare runs.jsonl ${SCENARIO} --runs 10 --seed 11`,
+  import: `import ${LOGS.join(' ')}`,
+  rehearse: `rehearse ${EXAMPLE}/RUNBOOK.md`,
+};
+
+const CALLS = [
+  ...Object.entries(WITH_JSON).flatMap(([name, line]) => [
+    [name, line],
+    [`${name}-json`, `${line} --json`],
+  ]),
+  ['run-many', `run ${EXAMPLE} --runs 5`],
+  ['run-invalid', 'run examples/redis-ha-as-written'],
+  ['shell-drill', `shell ${EXAMPLE} --drill --seed 1`],
+  ['help', '--help'],
+  ['lab-help', 'lab --help'],
+  ['worker-help', 'worker --help'],
+];
+
+function withoutTimings(text) {
+  return text
+    .replace(/simulated in .*? real time/g, 'simulated in <time>')
+    .replace(/[\d,.]+ runs (of \d+ s )?a second and core .*/g, '<speed>');
+}
+
+let folder;
+
+function call(line) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...line.split(' ')], {
+    cwd: folder,
+    input: SHELL_INPUT,
+    encoding: 'utf8',
+    env: { NO_COLOR: '1' },
+  });
+  return { status, text: `$ sentinelsim ${line}\n${stdout}--- stderr\n${stderr}--- exit ${status}\n` };
+}
+
+beforeAll(() => {
+  folder = temporaryFolder();
+  cpSync('examples', join(folder, 'examples'), { recursive: true });
+  cpSync('test/import/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
+  expect(call(`run ${SCENARIO} --runs 3 --out runs.jsonl`).status).toBe(0);
+});
+
+test.each(CALLS)('the output of %s equals the saved one', (name, line) => {
+  const saved = new URL(`./savedOutputs/${name}.txt`, import.meta.url);
+  expectGoldenFile(saved, withoutTimings(call(line).text));
+});
