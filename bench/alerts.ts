@@ -2,13 +2,13 @@
  * The processor time of `sentinelsim alerts`: 40 rules against every fault of a deployment with two masters, 20 runs of each.
  * Two cores take half of it. Writes JSON to stdout.
  */
-import { faultPlays } from '../src/alerts/faultPlays.ts';
-import { faultsOf } from '../src/alerts/faults.ts';
-import { sortFiles } from '../src/alerts/files.ts';
-import { usualInstallation } from '../src/alerts/installation.ts';
-import { watching } from '../src/alerts/playing.ts';
-import { tuneCollector } from '../src/cli/collector.ts';
-import { prepare } from '../src/run/prepare.ts';
+import { faultPlays } from '../src/analysis/alerts/faultPlays.ts';
+import { faultsOf } from '../src/analysis/alerts/faults.ts';
+import { sortFiles } from '../src/analysis/alerts/files.ts';
+import { usualInstallation } from '../src/analysis/alerts/installation.ts';
+import { watching } from '../src/analysis/alerts/playing.ts';
+import { prepare } from '../src/input/load/prepare.ts';
+import { tuneCollector } from '../src/ui/cli/collector.ts';
 
 tuneCollector();
 
@@ -27,7 +27,7 @@ const many = Array.from({ length: RULES }, (_, place) => {
   return { ...rule, name: `${rule.name}${place}` };
 });
 
-const prepared = prepare('test/config/deployments/two-masters');
+const prepared = prepare('test/deployments/two-masters');
 const { deployment } = prepared.scenario;
 const installation = usualInstallation(deployment);
 const faults = faultsOf(deployment, FAULT_SEC * 1_000_000);

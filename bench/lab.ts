@@ -8,9 +8,9 @@ import { pathToFileURL } from 'node:url';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
 import { buildLab } from '../scripts/lab/build.ts';
-import { exhibitScript } from '../src/lab/exhibitScripts.ts';
-import { ownExhibit } from '../src/lab/ownExhibit.ts';
-import { prepare } from '../src/run/prepare.ts';
+import { prepare } from '../src/input/load/prepare.ts';
+import { exhibitScript } from '../src/ui/lab/exhibitScripts.ts';
+import { ownExhibit } from '../src/ui/lab/ownExhibit.ts';
 import { chromiumPath } from '../test/support/chromium.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';
 

@@ -4,10 +4,10 @@
  * named as the first argument.
  */
 import { writeFileSync } from 'node:fs';
-import { tuneCollector } from '../src/cli/collector.ts';
 import { createQueue, dequeue, enqueue } from '../src/engine/eventQueue.ts';
-import { prepare } from '../src/run/prepare.ts';
-import { simulate } from '../src/run/simulate.ts';
+import { prepare } from '../src/input/load/prepare.ts';
+import { simulate } from '../src/simulation/run/simulate.ts';
+import { tuneCollector } from '../src/ui/cli/collector.ts';
 import { coldStart } from './cold.ts';
 
 tuneCollector();

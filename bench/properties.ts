@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import { catalogue, judgeRun, runOf } from '../properties/index.ts';
-import { tuneCollector } from '../src/cli/collector.ts';
-import { median } from '../src/measure/quantile.ts';
-import { Play } from '../src/run/play.ts';
-import { prepare } from '../src/run/prepare.ts';
+import { median } from '../src/domain/metrics/quantile.ts';
+import { prepare } from '../src/input/load/prepare.ts';
+import { Play } from '../src/simulation/run/play.ts';
+import { tuneCollector } from '../src/ui/cli/collector.ts';
 
 tuneCollector();
 

@@ -1,5 +1,5 @@
 /** Everything that is to be known about a law, for whoever asks for it by name. */
-import { labelled, PAGE_WIDTH, wrap } from '../src/text/wrap.ts';
+import { labelled, PAGE_WIDTH, wrap } from '../src/util/text/wrap.ts';
 import { ARENAS } from './arena.ts';
 import type { Property } from './property.ts';
 

@@ -1,6 +1,6 @@
 /** Where a law can be judged: a function of the scenario alone, decided before its run. */
-import { greatest, type RedisNode, type SentinelNode } from '../src/config/deployment.ts';
-import type { NetworkPlan, Scenario, Verb } from '../src/scenario/scenario.ts';
+import { greatest, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
+import type { NetworkPlan, Scenario, Verb } from '../src/domain/scenario/scenario.ts';
 
 export const ARENAS = {
   always: 'Whatever is done.',

@@ -1,10 +1,10 @@
 /** One simulation, and a verdict of every property on it. */
 import type { EventName } from '../models/events.ts';
-import type { RunDocument } from '../src/document/runDocument.ts';
+import type { RunDocument } from '../src/domain/document/runDocument.ts';
+import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { Announcement } from '../src/engine/world.ts';
-import { Play } from '../src/run/play.ts';
-import type { PreparedRun } from '../src/run/prepare.ts';
-import type { RunResult } from '../src/run/simulate.ts';
+import { Play } from '../src/simulation/run/play.ts';
+import type { RunResult } from '../src/simulation/run/simulate.ts';
 import { beginInsideArena } from './insideArena.ts';
 import { Interference } from './interference.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';

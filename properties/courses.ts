@@ -1,6 +1,6 @@
 /** Obligations with a time limit: what begins with one event has to be kept by another in time. */
 import type { EventName } from '../models/events.ts';
-import { parseInstance, parseSwitch } from '../src/document/payload.ts';
+import { parseInstance, parseSwitch } from '../src/domain/document/payload.ts';
 import type { Announcement } from '../src/engine/world.ts';
 import { isAlive, isOwnVote, lifeOfSpeaker, type Speaker, speakerOf } from './look.ts';
 import { type CheckContext, type Checker, Findings } from './property.ts';

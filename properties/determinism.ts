@@ -1,8 +1,8 @@
 /** A run is a pure function of (deployment, scenario, seed), from any instant on. */
 import { createStream, drawBelow, type RandomStream } from '../models/random.ts';
+import type { Target, Verb } from '../src/domain/scenario/scenario.ts';
 import type { Announcement, World } from '../src/engine/world.ts';
-import { Play } from '../src/run/play.ts';
-import type { Target, Verb } from '../src/scenario/scenario.ts';
+import { Play } from '../src/simulation/run/play.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 import { remainsOf } from './remains.ts';
 

@@ -1,7 +1,7 @@
 /** Down states, the start of failovers, promotions and TILT (sections 1.3, 7, 10 and 11). */
 import type { EventName } from '../models/events.ts';
 import { MASTER_DOWN, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
-import { parseInstance } from '../src/document/payload.ts';
+import { parseInstance } from '../src/domain/document/payload.ts';
 import { entries, lifeOfSpeaker, speakerOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
 import { A_TICK, TICK_US } from './ticks.ts';

@@ -1,6 +1,6 @@
 /** What a master does whose disk is full. */
 import type { RedisState } from '../models/redis/index.ts';
-import type { Scenario } from '../src/scenario/scenario.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
 import { servers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 

@@ -2,9 +2,9 @@
 import { FAILOVER_IN_PROGRESS } from '../models/sentinel/flags.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
-import { parseVote } from '../src/document/payload.ts';
+import { parseVote } from '../src/domain/document/payload.ts';
 import type { Announcement } from '../src/engine/world.ts';
-import type { Cluster } from '../src/run/cluster.ts';
+import type { Cluster } from '../src/simulation/run/cluster.ts';
 import { entries, hears, processBehind, roundTripUs, type Speaker, speakerOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 import { A_TICK, TICK_US } from './ticks.ts';

@@ -1,9 +1,9 @@
 /** The catalogue as fast-check properties over one deployment. */
 import fc from 'fast-check';
-import { type RunConstraints, runOf } from '../src/arbitraries/clusters.ts';
-import type { ArbitraryRun } from '../src/arbitraries/printed.ts';
-import type { Deployment } from '../src/config/deployment.ts';
-import type { DeploymentProperty } from '../src/search/propertiesOf.ts';
+import type { DeploymentProperty } from '../src/analysis/test/propertiesOf.ts';
+import type { Deployment } from '../src/domain/deployment/deployment.ts';
+import { type RunConstraints, runOf } from '../src/experiment/arbitraries/clusters.ts';
+import type { ArbitraryRun } from '../src/experiment/arbitraries/printed.ts';
 import { catalogue } from './catalogue.ts';
 import { judgeRun } from './checkRun.ts';
 import type { Property } from './property.ts';

@@ -1,7 +1,7 @@
 /** Servers that come back: what they were when they went down, and what they are when they are ready again. */
 import type { RedisState } from '../models/redis/index.ts';
+import type { Target } from '../src/domain/scenario/scenario.ts';
 import type { Announcement } from '../src/engine/world.ts';
-import type { Target } from '../src/scenario/scenario.ts';
 import type { CheckContext } from './property.ts';
 
 export interface Restart {

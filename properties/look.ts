@@ -3,11 +3,11 @@ import { pathOf } from '../models/network/conditions.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
-import { parseInstance, parseVote } from '../src/document/payload.ts';
+import { parseInstance, parseVote } from '../src/domain/document/payload.ts';
 import type { Announcement } from '../src/engine/world.ts';
 import type { Process } from '../src/engine/worldState.ts';
-import { nodeAt } from '../src/run/addresses.ts';
-import type { Cluster } from '../src/run/cluster.ts';
+import { nodeAt } from '../src/simulation/run/addresses.ts';
+import type { Cluster } from '../src/simulation/run/cluster.ts';
 
 /** The Sentinel that announces, with the master record that its event is about. */
 export interface Speaker {

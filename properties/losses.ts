@@ -3,15 +3,15 @@ import { TIMEOUT_LATENESS_US } from '../models/client/discovery.ts';
 import type { ClientState } from '../models/client/state.ts';
 import type { EventName } from '../models/events.ts';
 import { hasKey, type RedisState } from '../models/redis/index.ts';
-import { eachLostWrite, type LostWrite } from '../src/document/lostWrites.ts';
-import { toMs } from '../src/document/recorder.ts';
-import type { RunDocument } from '../src/document/runDocument.ts';
-import { notedIn } from '../src/run/addresses.ts';
-import { firstMaster } from '../src/run/groups.ts';
-import { historyOf } from '../src/run/history.ts';
-import { groupOf, processOf, singleMaster } from '../src/run/roles.ts';
-import type { Scenario } from '../src/scenario/scenario.ts';
-import { moment } from '../src/text/numbers.ts';
+import { eachLostWrite, type LostWrite } from '../src/domain/document/lostWrites.ts';
+import type { RunDocument } from '../src/domain/document/runDocument.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { notedIn } from '../src/simulation/run/addresses.ts';
+import { firstMaster } from '../src/simulation/run/groups.ts';
+import { historyOf } from '../src/simulation/run/history.ts';
+import { groupOf, processOf, singleMaster } from '../src/simulation/run/roles.ts';
+import { moment } from '../src/util/text/numbers.ts';
+import { toMs } from '../src/util/time.ts';
 import { type CheckContext, type Checker, Findings, type Property, type Verdict } from './property.ts';
 
 const ONE_MASTER =

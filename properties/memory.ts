@@ -1,10 +1,10 @@
 /** What a Sentinel still knows after a restart (sections 9.1 and 16). */
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
-import type { Place } from '../src/config/whereabouts.ts';
-import { parseSwitch, parseVote } from '../src/document/payload.ts';
+import type { Place } from '../src/domain/deployment/whereabouts.ts';
+import { parseSwitch, parseVote } from '../src/domain/document/payload.ts';
 import type { Announcement } from '../src/engine/world.ts';
-import { nodeAt } from '../src/run/addresses.ts';
+import { nodeAt } from '../src/simulation/run/addresses.ts';
 import { entries, lifeOfSpeaker, sentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 

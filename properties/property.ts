@@ -1,9 +1,9 @@
 /** What a property is: a law of Sentinel, and a checker that follows one run. */
 import type { EventName } from '../models/events.ts';
-import type { RunDocument } from '../src/document/runDocument.ts';
+import type { RunDocument } from '../src/domain/document/runDocument.ts';
+import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { Announcement } from '../src/engine/world.ts';
-import type { Cluster } from '../src/run/cluster.ts';
-import type { PreparedRun } from '../src/run/prepare.ts';
+import type { Cluster } from '../src/simulation/run/cluster.ts';
 import type { Arena } from './arena.ts';
 import type { Interference } from './interference.ts';
 

@@ -2,7 +2,7 @@
 import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
-import type { Cluster } from '../src/run/cluster.ts';
+import type { Cluster } from '../src/simulation/run/cluster.ts';
 import { sentinels, servers } from './look.ts';
 
 function acknowledgedBy(cluster: Cluster): number[] {

@@ -1,7 +1,7 @@
 /** What a server brings along when it is started again: its role, and its data. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { Keyspace } from '../models/redis/keyspace.ts';
-import type { Scenario } from '../src/scenario/scenario.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
 import { aimedAt, type Restart, restartsOf } from './lives.ts';
 import { eachServer } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';

@@ -2,8 +2,8 @@
 import { MASTER, MASTER_REBOOT, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { pingPeriodMs } from '../models/sentinel/pacing.ts';
 import { type Instance, linkOf, masterByName, type SentinelState } from '../models/sentinel/state.ts';
-import type { Cluster } from '../src/run/cluster.ts';
-import { moment } from '../src/text/numbers.ts';
+import type { Cluster } from '../src/simulation/run/cluster.ts';
+import { moment } from '../src/util/text/numbers.ts';
 import { entries, processBehind, sentinels, speakerOf, wallAt } from './look.ts';
 import { Findings, type Property } from './property.ts';
 import { A_TICK, TICK_US } from './ticks.ts';

@@ -4,7 +4,7 @@ import { FAILOVER_IN_PROGRESS, S_DOWN } from '../models/sentinel/flags.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { FAST_INFO_MS, MAX_DESYNC_MS } from '../models/sentinel/periods.ts';
 import { masterByName } from '../models/sentinel/state.ts';
-import { parseVote } from '../src/document/payload.ts';
+import { parseVote } from '../src/domain/document/payload.ts';
 import type { Announcement } from '../src/engine/world.ts';
 import { type Course, courseChecker, heardBy, masterNamed } from './courses.ts';
 import {

@@ -2,7 +2,7 @@
 import type { EventName } from '../models/events.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Instance } from '../models/sentinel/state.ts';
-import { parseInstance, parseVote } from '../src/document/payload.ts';
+import { parseInstance, parseVote } from '../src/domain/document/payload.ts';
 import { entries, lifeOfSpeaker, sentinelOf, sentinels, speakerOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 

@@ -1,7 +1,9 @@
 /** When a server takes writes: min-replicas-to-write, and the law that people expect of masters. */
+
 import type { RedisState } from '../models/redis/index.ts';
-import { groupOf } from '../src/run/roles.ts';
-import type { Scenario } from '../src/scenario/scenario.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { groupOf } from '../src/simulation/run/roles.ts';
+import { SECOND_US } from '../src/util/time.ts';
 import { eachServer, servers, wallAt } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 
@@ -67,7 +69,6 @@ export const acknowledgedWithGoodReplicas: Property = {
   begin: goodReplicaChecker,
 };
 
-const SECOND_US = 1_000_000;
 /** The count is made once a second, by a cron that drifts late by its own cost (R-CLK-2, R-CLK-3). */
 const COUNT_US = 1_200_000;
 

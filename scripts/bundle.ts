@@ -40,7 +40,7 @@ const CONSOLE = './console.js';
 const consoleApart: Plugin = {
   name: 'console-apart',
   setup: ({ onResolve }) => {
-    // src/text has a file of the same name.
+    // src/util/text has a file of the same name.
     onResolve({ filter: /^\.\/shellCommand\.ts$/ }, ({ importer }) =>
       importer.endsWith('main.ts') ? { path: CONSOLE, external: true } : undefined,
     );
@@ -49,10 +49,10 @@ const consoleApart: Plugin = {
 
 const { outputFiles } = await build({
   ...COMMON,
-  entryPoints: { main: 'src/cli/main.ts' },
+  entryPoints: { main: 'src/ui/cli/main.ts' },
   entryNames: '[name]-[hash]',
   format: 'cjs',
-  // A function of what src/cli/start.ts gives it.
+  // A function of what src/ui/cli/start.ts gives it.
   banner: { js: '(function (require, module, moduleUrl, load) {' },
   footer: { js: '})' },
   define: { 'import.meta.url': 'moduleUrl' },
@@ -73,11 +73,11 @@ writeFileSync(`dist/${mainFile}`, code, 'latin1');
 await build({
   ...COMMON,
   banner: {},
-  entryPoints: { cli: 'src/cli/start.ts' },
+  entryPoints: { cli: 'src/ui/cli/start.ts' },
   define: { MAIN_FILE: JSON.stringify(mainFile) },
 });
 
-await build({ ...COMMON, entryPoints: { worker: 'src/cli/worker.ts' }, external });
+await build({ ...COMMON, entryPoints: { worker: 'src/ui/cli/worker.ts' }, external });
 
 /** Node loads its whole HTTP client when one of these is looked at, which the shell does for commands that nobody calls. */
 const WEB = ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket'];
@@ -89,9 +89,9 @@ await build({
     js: `${COMMON.banner!.js}\nfor (const name of ${JSON.stringify(WEB)}) Object.defineProperty(globalThis, name, { value: undefined, writable: true });`,
   },
   entryPoints: {
-    shell: 'src/containers/shell/thread.ts',
-    rehearse: 'src/rehearse/thread.ts',
-    console: 'src/cli/shellCommand.ts',
+    shell: 'src/input/docker/shell/thread.ts',
+    rehearse: 'src/analysis/rehearse/thread.ts',
+    console: 'src/ui/cli/commands/shellCommand.ts',
   },
   // Compression that no such script needs.
   external: ['@mongodb-js/zstd', 'node-liblzma'],

@@ -5,9 +5,9 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { ComposeService } from '../src/compose/project.ts';
-import { readProject } from '../src/compose/readProject.ts';
-import { type Problems, STAND_IN } from '../src/config/problems.ts';
+import type { ComposeService } from '../src/input/compose/project.ts';
+import { readProject } from '../src/input/compose/readProject.ts';
+import { type Problems, STAND_IN } from '../src/util/parsing/problems.ts';
 
 /** What `config --format json` says of a service. */
 interface Real {

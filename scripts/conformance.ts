@@ -4,8 +4,8 @@
  * scenario agrees on less than 97 % of its measures or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { LEAST_SHARE, shareThatAgrees } from '../src/compare/comparison.ts';
-import { comparisonText, shareText } from '../src/compare/table.ts';
+import { LEAST_SHARE, shareThatAgrees } from '../src/analysis/compare/comparison.ts';
+import { comparisonText, shareText } from '../src/ui/report/compare/table.ts';
 import { compareScenario, SCENARIOS } from '../test/conformance/suite.ts';
 import { summaryTable } from './conformance/summaryTable.ts';
 

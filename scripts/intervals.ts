@@ -2,7 +2,7 @@
  * Whether the 95 % intervals of studies are honest: `tsx scripts/intervals.ts 200 stall,upgrade` plays as many small studies of the
  * example, each with luck of its own, and counts how many intervals hold the value of all of them together. Without faults: all.
  */
-import { type Answer, explore, onCores, PRESETS, studyOf, type YearFigure } from '../src/study/index.ts';
+import { type Answer, explore, onCores, PRESETS, studyOf, type YearFigure } from '../src/study.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));

@@ -5,9 +5,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { median } from '../src/measure/quantile.ts';
-import { parseScenario } from '../src/scenario/load.ts';
-import type { Scenario } from '../src/scenario/scenario.ts';
+import { median } from '../src/domain/metrics/quantile.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { parseScenario } from '../src/input/load/load.ts';
 import {
   type ComparedOutage,
   compareOutages,

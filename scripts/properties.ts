@@ -3,20 +3,20 @@
  * cores. `npm run properties -- --time 30m --seed 1`; exit 1 when something is found, saved as a scenario in `--out`.
  */
 import { Command, CommanderError } from 'commander';
-import { tuneCollector } from '../src/cli/collector.ts';
-import { judgeLaws } from '../src/cli/judgeLaws.ts';
-import { MOST_RUNS, readFirstSeed, readRuns, wholeNumber } from '../src/cli/numbers.ts';
-import { checkFolder } from '../src/cli/outFiles.ts';
-import { printComplaint, printText, startProgress, wantsColour } from '../src/cli/printing.ts';
-import { readTime } from '../src/cli/testArguments.ts';
-import { lawsThatHold, propertyNamed } from '../src/cli/testPlan.ts';
-import { searchText } from '../src/cli/testReport.ts';
-import { UsageError } from '../src/cli/usageError.ts';
-import { saveCounterexamples } from '../src/search/counterexamples.ts';
-import type { SearchPlan } from '../src/search/plan.ts';
-import { search } from '../src/search/search.ts';
-import { count, span } from '../src/text/numbers.ts';
-import { createPaint } from '../src/text/paint.ts';
+import { saveCounterexamples } from '../src/analysis/test/counterexamples.ts';
+import type { SearchPlan } from '../src/analysis/test/plan.ts';
+import { search } from '../src/analysis/test/search.ts';
+import { MOST_RUNS, readFirstSeed, readRuns, wholeNumber } from '../src/ui/cli/arguments/numbers.ts';
+import { readTime } from '../src/ui/cli/arguments/testArguments.ts';
+import { tuneCollector } from '../src/ui/cli/collector.ts';
+import { judgeLaws } from '../src/ui/cli/judgeLaws.ts';
+import { checkFolder } from '../src/ui/cli/outFiles.ts';
+import { printComplaint, printText, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
+import { lawsThatHold, propertyNamed } from '../src/ui/cli/testPlan.ts';
+import { UsageError } from '../src/ui/cli/usageError.ts';
+import { searchText } from '../src/ui/report/test/testReport.ts';
+import { count, span } from '../src/util/text/numbers.ts';
+import { createPaint } from '../src/util/text/paint.ts';
 
 interface Options {
   readonly time?: number;

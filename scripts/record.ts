@@ -1,8 +1,8 @@
 /** `npm run record -- <scenario.yaml>`: plays a scenario on a real Redis and Sentinel (docs/recording.md). */
 
 import { setMaxListeners } from 'node:events';
-import { UsageError } from '../src/cli/usageError.ts';
-import { formatDiagnostic, InputError } from '../src/config/diagnostic.ts';
+import { UsageError } from '../src/ui/cli/usageError.ts';
+import { formatDiagnostic, InputError } from '../src/util/parsing/diagnostic.ts';
 import { readRecordArguments } from './record/arguments.ts';
 import { recordAll } from './record/recordAll.ts';
 

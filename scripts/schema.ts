@@ -1,7 +1,7 @@
 /** Writes scenario.schema.json and study.schema.json, the JSON schemas of scenario and study files. */
 import { writeFileSync } from 'node:fs';
-import { jsonSchemaText, scenarioJsonSchema } from '../src/scenario/jsonSchema.ts';
-import { studySchema } from '../src/study/studyFile.ts';
+import { studySchema } from '../src/analysis/study/studyFile.ts';
+import { jsonSchemaText, scenarioJsonSchema } from '../src/input/load/jsonSchema.ts';
 
 writeFileSync(new URL('../scenario.schema.json', import.meta.url), scenarioJsonSchema());
 writeFileSync(

@@ -1,9 +1,9 @@
 /** Prints what the runs of every scenario in examples/surprises measure: `npx tsx scripts/surprises.ts [seeds] [name]`. */
 import { readdirSync } from 'node:fs';
-import { longestGapMs } from '../src/measure/figures.ts';
-import { median } from '../src/measure/quantile.ts';
-import { prepare } from '../src/run/prepare.ts';
-import { simulate } from '../src/run/simulate.ts';
+import { longestGapMs } from '../src/domain/metrics/figures.ts';
+import { median } from '../src/domain/metrics/quantile.ts';
+import { prepare } from '../src/input/load/prepare.ts';
+import { simulate } from '../src/simulation/run/simulate.ts';
 
 const FOLDER = 'examples/surprises';
 const [seeds = '200', only = ''] = process.argv.slice(2);

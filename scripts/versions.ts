@@ -1,6 +1,6 @@
 /**
  * Asks real servers for their directives and commands, and names those that a configuration for that version may not have here: `tsx
- * scripts/versions.ts <redis-server or valkey-server>...`. What it names belongs into src/config/versionWords.ts; then it exits 1.
+ * scripts/versions.ts <redis-server or valkey-server>...`. What it names belongs into src/domain/deployment/versionWords.ts; then it exits 1.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -8,11 +8,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { defaultRedisConfig } from '../models/redis/config.ts';
-import { parseLines } from '../src/config/confFile.ts';
-import { hasErrors, type Problems } from '../src/config/problems.ts';
-import { applyRedisLines } from '../src/config/redisConf.ts';
-import { isFrom } from '../src/config/versions.ts';
-import type { ServerVersion } from '../src/containers/image.ts';
+import { parseLines } from '../src/domain/deployment/confFile.ts';
+import { applyRedisLines } from '../src/domain/deployment/redisConf.ts';
+import type { ServerVersion } from '../src/domain/deployment/serverVersion.ts';
+import { isFrom } from '../src/domain/deployment/versions.ts';
+import { hasErrors, type Problems } from '../src/util/parsing/problems.ts';
 import { serverOf, versionOf } from './record/programs.ts';
 
 /** A line for each directive with its default, and one for a user who is denied each command. */

@@ -1,15 +1,16 @@
 /** sentinelsim as a library: read a deployment or scenario, simulate it from a seed, look at the document. */
-export type { Deployment, RedisNode, SentinelNode } from './config/deployment.ts';
-export { type Diagnostic, formatDiagnostic, InputError, type Position } from './config/diagnostic.ts';
-export { loadDeployment } from './config/loadDeployment.ts';
-export type * from './document/runDocument.ts';
+export type { Deployment, RedisNode, SentinelNode } from './domain/deployment/deployment.ts';
+export type * from './domain/document/runDocument.ts';
+export type { PreparedRun } from './domain/scenario/preparedRun.ts';
+export type * from './domain/scenario/scenario.ts';
 export type { Program, WorldPlan } from './engine/program.ts';
 export { type Announcement, World, type WorldEvents } from './engine/world.ts';
-export { type Cluster, createCluster, type SimulationMode } from './run/cluster.ts';
-export { Play } from './run/play.ts';
-export { type PreparedRun, prepare } from './run/prepare.ts';
-export { type RunResult, simulate } from './run/simulate.ts';
-export type { MasterVerdict, StepVerdict } from './run/steps.ts';
-export { loadScenario, parseScenario } from './scenario/load.ts';
-export type * from './scenario/scenario.ts';
-export { VERSION } from './version.ts';
+export { loadScenario, parseScenario } from './input/load/load.ts';
+export { loadDeployment } from './input/load/loadDeployment.ts';
+export { prepare } from './input/load/prepare.ts';
+export { type Cluster, createCluster, type SimulationMode } from './simulation/run/cluster.ts';
+export { Play } from './simulation/run/play.ts';
+export { type RunResult, simulate } from './simulation/run/simulate.ts';
+export type { MasterVerdict, StepVerdict } from './simulation/run/steps.ts';
+export { type Diagnostic, formatDiagnostic, InputError, type Position } from './util/parsing/diagnostic.ts';
+export { VERSION } from './util/version.ts';

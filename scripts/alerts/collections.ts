@@ -1,13 +1,13 @@
 /** Plays every fault on the example, and holds several collections of rules against what Prometheus saw. */
-import { faultPlays } from '../../src/alerts/faultPlays.ts';
-import { type Fault, faultsOf } from '../../src/alerts/faults.ts';
-import { sortFiles } from '../../src/alerts/files.ts';
-import { metricsOf } from '../../src/alerts/firings.ts';
-import { usualInstallation } from '../../src/alerts/installation.ts';
-import { playing, seenBy, type Watched } from '../../src/alerts/playing.ts';
-import type { RuleBook } from '../../src/alerts/rules/rule.ts';
-import { judge, type Verdicts } from '../../src/alerts/verdicts.ts';
-import { prepare } from '../../src/run/prepare.ts';
+import { faultPlays } from '../../src/analysis/alerts/faultPlays.ts';
+import { type Fault, faultsOf } from '../../src/analysis/alerts/faults.ts';
+import { sortFiles } from '../../src/analysis/alerts/files.ts';
+import { metricsOf } from '../../src/analysis/alerts/firings.ts';
+import { usualInstallation } from '../../src/analysis/alerts/installation.ts';
+import { playing, seenBy, type Watched } from '../../src/analysis/alerts/playing.ts';
+import type { RuleBook } from '../../src/analysis/alerts/rules/rule.ts';
+import { judge, type Verdicts } from '../../src/analysis/alerts/verdicts.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 
 export interface Collection {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Collections of rules side by side, as a table of Markdown between two marks of a page. */
-import { type FaultVerdict, isAlerted, type Verdicts } from '../../src/alerts/verdicts.ts';
+import { type FaultVerdict, isAlerted, type Verdicts } from '../../src/analysis/alerts/verdicts.ts';
 import type { Collection } from './collections.ts';
 
 const BEGIN = '<!-- collections -->';

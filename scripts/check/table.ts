@@ -1,6 +1,7 @@
 /** The rules of `sentinelsim check` as a table of Markdown, between two marks of a page. */
-import { UNPLAYED } from '../../src/check/rule.ts';
-import { RULES } from '../../src/check/rules/catalogue.ts';
+
+import { RULES } from '../../src/analysis/check/catalogue.ts';
+import { UNPLAYED } from '../../src/input/lint/rule.ts';
 
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';

@@ -1,6 +1,6 @@
 /** Each library as it comes, and with the options that are worth trying. */
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
-import { MENDS } from '../../src/applications/mends.ts';
+import { MENDS } from '../../src/domain/clients/mends.ts';
 
 export type Options = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,7 @@
 /** What happens to the cluster of docs/clients.md, and the scenario of each: one run has all configurations side by side. */
-import { parseScenario } from '../../src/scenario/load.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { parseScenario } from '../../src/input/load/load.ts';
 import type { Configuration } from './configurations.ts';
 
 export const CLUSTER = { downAfterSec: 5, failoverTimeoutSec: 10, writeMs: 20 };

@@ -1,7 +1,7 @@
 /** What each configuration sees of each fault: medians over seeds. */
-import { figuresOf, longestGapMs } from '../../src/measure/figures.ts';
-import { median } from '../../src/measure/quantile.ts';
-import { simulate } from '../../src/run/simulate.ts';
+import { figuresOf, longestGapMs } from '../../src/domain/metrics/figures.ts';
+import { median } from '../../src/domain/metrics/quantile.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { Configuration } from './configurations.ts';
 import { FAULT_NAMES, type FaultName, scenarioOf } from './faults.ts';
 

@@ -1,6 +1,6 @@
 /** The text of docs/clients.md. Every figure in it comes from runs, recordings or the scenarios that were played. */
-import { writtenOptions } from '../../src/applications/writing.ts';
-import { between, list, roughly, setting } from '../../src/text/numbers.ts';
+import { writtenOptions } from '../../src/domain/clients/writing.ts';
+import { between, list, roughly, setting } from '../../src/util/text/numbers.ts';
 import { type Chosen, choose } from './choice.ts';
 import type { Configuration } from './configurations.ts';
 import { CLUSTER, FAULT_NAMES, FAULTS, type Fault, type FaultName } from './faults.ts';

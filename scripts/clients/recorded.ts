@@ -1,6 +1,6 @@
 /** What real applications saw on real clusters, where a configuration was recorded. */
 import { isDeepStrictEqual } from 'node:util';
-import { longestGapMs } from '../../src/measure/figures.ts';
+import { longestGapMs } from '../../src/domain/metrics/figures.ts';
 import { readRuns, scenarioOf } from '../../test/conformance/recordings.ts';
 import type { Configuration } from './configurations.ts';
 import { FAULTS, type Fault, type FaultName } from './faults.ts';

@@ -6,7 +6,7 @@ import {
   literal,
   properties,
   setterCalls,
-} from '../../src/applications/writing.ts';
+} from '../../src/domain/clients/writing.ts';
 import type { Options } from './configurations.ts';
 
 interface Writing {

@@ -1,8 +1,8 @@
 /** The table at the head of docs/fidelity.md. */
 
-import type { ComparedMeasure } from '../../src/compare/comparison.ts';
-import { shareText } from '../../src/compare/table.ts';
-import { median } from '../../src/measure/quantile.ts';
+import type { ComparedMeasure } from '../../src/analysis/compare/comparison.ts';
+import { median } from '../../src/domain/metrics/quantile.ts';
+import { shareText } from '../../src/ui/report/compare/table.ts';
 import type { ScenarioComparison } from '../../test/conformance/suite.ts';
 
 const HEAD = `| scenario | recordings | first switch, recorded | simulated | client gap, recorded | simulated | lost writes, recorded | simulated | measures | agree |

@@ -2,14 +2,14 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
-import type { Listed } from '../../src/lab/exhibit.ts';
-import { exhibitScript, listScript } from '../../src/lab/exhibitScripts.ts';
-import { loadLesson } from '../../src/lab/lesson.ts';
-import { ownExhibit } from '../../src/lab/ownExhibit.ts';
-import { prepare } from '../../src/run/prepare.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import type { Listed } from '../../src/ui/lab/exhibit.ts';
+import { exhibitScript, listScript } from '../../src/ui/lab/exhibitScripts.ts';
+import { loadLesson } from '../../src/ui/lab/lesson.ts';
+import { ownExhibit } from '../../src/ui/lab/ownExhibit.ts';
 import { readCatalogue } from '../rules/catalogue.ts';
 
-const PAGE = 'src/lab/page';
+const PAGE = 'src/ui/lab/page';
 const COMMON: BuildOptions = {
   bundle: true,
   minify: true,
@@ -20,7 +20,7 @@ const COMMON: BuildOptions = {
   legalComments: 'none',
 };
 
-const STAND_INS = 'src/lab/standIns';
+const STAND_INS = 'src/ui/lab/standIns';
 
 /** What the readers of files need of node, as a page can have it. */
 const standIns: Plugin = {
@@ -46,7 +46,7 @@ const RARE: Readonly<Record<string, string>> = {
   'models/sentinel/commands/infoText.ts': 'typed',
   'models/sentinel/commands/set.ts': 'typed',
   'models/sentinel/commands/words.ts': 'typed',
-  'src/console/cliOrder.ts': 'typed',
+  'src/domain/redis-cli/cliOrder.ts': 'typed',
 };
 
 const withoutRare: Plugin = {
@@ -115,10 +115,10 @@ export async function buildLab(folder: string): Promise<void> {
     `${folder}/libraries.js`,
     await rareScript('models/client/libraries/index.ts', 'sentinelsimLibraries'),
   );
-  writeFileSync(`${folder}/typed.js`, await rareScript('src/lab/typed.ts', 'sentinelsimTyped'));
+  writeFileSync(`${folder}/typed.js`, await rareScript('src/ui/lab/typed.ts', 'sentinelsimTyped'));
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundled({
-    entryPoints: ['src/lab/files.ts'],
+    entryPoints: ['src/ui/lab/files.ts'],
     globalName: 'sentinelsimFiles',
     plugins: [standIns],
   });

@@ -17,13 +17,15 @@ const testsByRule = new Map(ruleCoverage(ROOT).rows.map(({ id, tests }) => [id, 
 
 /** Tests of the whole, after those of the room; none that starts another copy of the models, which has no fault. */
 const OF_THE_WHOLE = [
-  'test/redis-suite',
+  'test/conformance/redis-suite',
   'test/engine',
-  ...['examples', 'expectations', 'fork', 'lateness', 'losses', 'timeline'].map((name) => `test/run/${name}`),
-  'test/surprises',
+  ...['examples', 'expectations', 'fork', 'lateness', 'losses', 'timeline'].map(
+    (name) => `test/simulation/run/${name}`,
+  ),
+  'test/examples/surprises',
   'test/properties/ticks',
 ];
-const DEAR = ['test/report', 'test/explain', 'test/conformance'];
+const DEAR = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
 
 /** Files and folders for the stages: what carries the rule or mirrors the file, the room's folder, the whole, the dear ones. */
 function stagesFor({ file, rule }: Mutant): string[][] {

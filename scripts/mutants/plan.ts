@@ -1,13 +1,13 @@
 /** The runs against which the properties judge a mutant: the same for each, plain ones first. */
 
 import fc from 'fast-check';
-import { clusterOf, runOf } from '../../src/arbitraries/clusters.ts';
-import { KINDS_BY_ARENA } from '../../src/arbitraries/kinds.ts';
-import { phasedClusterOf } from '../../src/arbitraries/phases.ts';
-import type { ArbitraryRun } from '../../src/arbitraries/printed.ts';
-import { prepare } from '../../src/run/prepare.ts';
-import { DEFAULT_CONDITIONS } from '../../src/scenario/defaults.ts';
-import type { TimelineEntry } from '../../src/scenario/scenario.ts';
+import { DEFAULT_CONDITIONS } from '../../src/domain/scenario/defaults.ts';
+import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { clusterOf, runOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { KINDS_BY_ARENA } from '../../src/experiment/arbitraries/kinds.ts';
+import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
+import type { ArbitraryRun } from '../../src/experiment/arbitraries/printed.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 
 const SEED = 20_261_124;
 

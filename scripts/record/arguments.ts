@@ -1,6 +1,6 @@
 /** The argument specification of `npm run record`. */
-import { wholeNumber } from '../../src/cli/numbers.ts';
-import { quietProgram } from '../../src/cli/quietProgram.ts';
+import { wholeNumber } from '../../src/ui/cli/arguments/numbers.ts';
+import { quietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
 
 export interface RecordRequest {
   readonly path: string;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec, WriteRecord } from '../../models/client/state.ts';
-import { UsageError } from '../../src/cli/usageError.ts';
+import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { Network } from './network.ts';
 import type { Plan, PlannedClient } from './plan.ts';
 import type { SocketProcess } from './socketHost.ts';

@@ -2,8 +2,8 @@
 import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
-import { knows } from '../../src/config/versionWords.ts';
-import type { ServerVersion } from '../../src/containers/image.ts';
+import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
+import { knows } from '../../src/domain/deployment/versionWords.ts';
 
 /** The real address for a host name; what is unknown stays as it is. */
 export type Resolve = (host: string) => string;

@@ -4,8 +4,8 @@
  */
 import { createConnection } from 'node:net';
 import type { Reply } from '../../models/commands.ts';
-import { replyJson } from '../../src/document/replyJson.ts';
-import type { RespJson } from '../../src/document/runDocument.ts';
+import { replyJson } from '../../src/domain/document/replyJson.ts';
+import type { RespJson } from '../../src/domain/document/runDocument.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
 /** Where and as whom to speak. */

@@ -1,12 +1,12 @@
 /** What was seen of a real cluster → the run document that a simulation of the same scenario would write. */
 import type { WriteRecord } from '../../models/client/state.ts';
-import { measureClient } from '../../src/document/clients.ts';
-import { failoversOf } from '../../src/document/failovers.ts';
-import { countedByReason, eachLostWrite } from '../../src/document/lostWrites.ts';
-import { toRunEvents } from '../../src/document/recorder.ts';
-import type { FinalView, RunAction, RunDocument } from '../../src/document/runDocument.ts';
-import { processesOf } from '../../src/run/cluster.ts';
-import { judgeExpectations } from '../../src/run/expectations.ts';
+import { measureClient } from '../../src/domain/document/clients.ts';
+import { failoversOf } from '../../src/domain/document/failovers.ts';
+import { countedByReason, eachLostWrite } from '../../src/domain/document/lostWrites.ts';
+import type { FinalView, RunAction, RunDocument } from '../../src/domain/document/runDocument.ts';
+import { processesOf } from '../../src/simulation/run/cluster.ts';
+import { judgeExpectations } from '../../src/simulation/run/expectations.ts';
+import { toRunEvents } from '../../src/simulation/run/recorder.ts';
 import type { LoggedEvent } from './logEvents.ts';
 import type { Plan } from './plan.ts';
 

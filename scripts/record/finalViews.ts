@@ -1,8 +1,8 @@
 /** Every node's own view at the end, asked through its Unix socket. */
 import type { Reply } from '../../models/commands.ts';
-import type { RedisNode, SentinelNode } from '../../src/config/deployment.ts';
-import { replyJson } from '../../src/document/replyJson.ts';
-import type { FinalView } from '../../src/document/runDocument.ts';
+import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import { replyJson } from '../../src/domain/document/replyJson.ts';
+import type { FinalView } from '../../src/domain/document/runDocument.ts';
 import { converse, infoFields } from './control.ts';
 import type { Plan } from './plan.ts';
 import type { Servers } from './servers.ts';

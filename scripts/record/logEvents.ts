@@ -1,10 +1,10 @@
 /** Lines of the logs of Redis and Sentinel → announcements, as the models would make them. */
 import { EVENTS, type EventName } from '../../models/events.ts';
 import type { Announcement } from '../../src/engine/world.ts';
-import { parseCtime, stampMs } from '../../src/import/calendar.ts';
-import { parseLogLine as stampedLine } from '../../src/import/logLine.ts';
-import { readSentinelLine } from '../../src/import/sentinelLines.ts';
-import { readServerLine } from '../../src/import/serverLines.ts';
+import { parseLogLine as stampedLine } from '../../src/input/logs/logLine.ts';
+import { readSentinelLine } from '../../src/input/logs/sentinelLines.ts';
+import { readServerLine } from '../../src/input/logs/serverLines.ts';
+import { parseCtime, stampMs } from '../../src/util/text/calendar.ts';
 
 /** What a line of a log says happened; times in microseconds of the wall clock. */
 export type LoggedEvent = Omit<Announcement, 'process'>;

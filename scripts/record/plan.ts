@@ -2,9 +2,9 @@
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec } from '../../models/client/state.ts';
 import { bitsOf, within } from '../../models/random.ts';
-import type { RedisNode, SentinelNode } from '../../src/config/deployment.ts';
-import { createCluster, processesOf } from '../../src/run/cluster.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { createCluster, processesOf } from '../../src/simulation/run/cluster.ts';
 import type { Network } from './network.ts';
 
 /** A machine of the simulator: one network namespace, or one loopback address. */

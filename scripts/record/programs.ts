@@ -1,7 +1,7 @@
 /** The Redis that is recorded. */
 import { spawnSync } from 'node:child_process';
-import { UsageError } from '../../src/cli/usageError.ts';
-import type { ServerVersion } from '../../src/containers/image.ts';
+import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
+import { UsageError } from '../../src/ui/cli/usageError.ts';
 
 export interface Programs {
   readonly server: string;

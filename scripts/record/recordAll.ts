@@ -1,10 +1,10 @@
 /** Records a scenario several times, some clusters side by side, and hands each document on as soon as it is there. */
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { UsageError } from '../../src/cli/usageError.ts';
-import type { RunDocument } from '../../src/document/runDocument.ts';
-import { loadScenarioOrDeployment } from '../../src/scenario/load.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { RunDocument } from '../../src/domain/document/runDocument.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { loadScenarioOrDeployment } from '../../src/input/load/load.ts';
+import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { RecordRequest } from './arguments.ts';
 import { hasLoopbackAddresses } from './loopback.ts';
 import { canHaveNamespaces } from './namespaces.ts';

@@ -1,10 +1,10 @@
 /** What a scenario asks for that this machine cannot do to real processes: diagnostics at the place in the file. */
 import { lookUp } from '../../models/lookUp.ts';
-import { addError, type Problems, startOf, throwErrors } from '../../src/config/problems.ts';
-import { readText } from '../../src/config/source.ts';
-import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/config/yamlTree.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
-import { isVerb } from '../../src/verbs/written.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { isVerb } from '../../src/domain/scenario/written.ts';
+import { addError, type Problems, startOf, throwErrors } from '../../src/util/parsing/problems.ts';
+import { readText } from '../../src/util/parsing/source.ts';
+import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/util/parsing/yamlTree.ts';
 
 const NEEDS_NAMESPACES = ['isolate', 'rejoin', 'cut', 'cut-one-way', 'heal', 'names'];
 const NAMESPACES =

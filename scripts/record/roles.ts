@@ -1,6 +1,6 @@
 /** Who is what at an instant, found by asking the nodes. */
-import type { RespJson } from '../../src/document/runDocument.ts';
-import type { Target } from '../../src/scenario/scenario.ts';
+import type { RespJson } from '../../src/domain/document/runDocument.ts';
+import type { Target } from '../../src/domain/scenario/scenario.ts';
 import { ask } from './control.ts';
 import { readLog } from './logEvents.ts';
 import type { Plan } from './plan.ts';

@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RedisNode, SentinelNode } from '../../src/config/deployment.ts';
+import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { nowUs } from './clock.ts';
 import { knownTo, type Place, type Resolve, redisConfLines, sentinelConfLines } from './configFiles.ts';
 import type { ControlPoint } from './control.ts';

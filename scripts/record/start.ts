@@ -1,4 +1,4 @@
-/** Brings a real cluster up in the order in which src/run/start.ts brings a simulated one up. */
+/** Brings a real cluster up in the order in which src/simulation/run/start.ts brings a simulated one up. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ask, converse, infoFields } from './control.ts';
 import type { Plan } from './plan.ts';

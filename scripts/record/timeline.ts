@@ -1,9 +1,9 @@
 /** Carries out a scenario's timeline on real processes, and notes what was done when. */
 
-import { toMs } from '../../src/document/recorder.ts';
-import type { RespJson, RunAction } from '../../src/document/runDocument.ts';
-import type { TimelineEntry, Verb } from '../../src/scenario/scenario.ts';
-import { argumentsOf } from '../../src/verbs/verbs.ts';
+import { argumentsOf } from '../../src/domain/document/actions/descriptions.ts';
+import type { RespJson, RunAction } from '../../src/domain/document/runDocument.ts';
+import type { TimelineEntry, Verb } from '../../src/domain/scenario/scenario.ts';
+import { toMs } from '../../src/util/time.ts';
 import { nowUs, waitUntil } from './clock.ts';
 import { ask } from './control.ts';
 import type { Names } from './names.ts';

@@ -1,7 +1,7 @@
 /** The simulation against recordings of real clusters (Redis 7.0.15): see docs/fidelity.md. */
 import { describe, expect, test } from 'vitest';
-import { LEAST_SHARE, shareThatAgrees } from '../../src/compare/comparison.ts';
-import { fisherExact } from '../../src/compare/exactTests.ts';
+import { LEAST_SHARE, shareThatAgrees } from '../../src/analysis/compare/comparison.ts';
+import { fisherExact } from '../../src/analysis/compare/exactTests.ts';
 import { brokenOrder, type SentinelRole, sharedOrder } from './orders.ts';
 import { compareScenario, recordedSequences, SCENARIOS, type ScenarioComparison, seedWith } from './suite.ts';
 

@@ -1,6 +1,6 @@
 /** In which order the sentinels of a failover announce things. */
-import { labelOf } from '../../src/compare/measures.ts';
-import type { ObservedEvent } from '../../src/compare/observed.ts';
+import { labelOf } from '../../src/analysis/compare/measures.ts';
+import type { ObservedEvent } from '../../src/analysis/compare/observed.ts';
 
 export type SentinelRole = 'leader' | 'voter';
 

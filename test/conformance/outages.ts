@@ -1,9 +1,10 @@
 /** How long applications could not write, and what they lost: recordings against seeds of the same scenario. */
-import { longestGapMs } from '../../src/measure/figures.ts';
-import { median } from '../../src/measure/quantile.ts';
-import { simulate } from '../../src/run/simulate.ts';
-import { forUsOf, type Scenario, type TimelineEntry } from '../../src/scenario/scenario.ts';
-import { actOf, meaningOf } from '../../src/verbs/actions.ts';
+
+import { actOf, meaningOf } from '../../src/domain/document/actions/actions.ts';
+import { longestGapMs } from '../../src/domain/metrics/figures.ts';
+import { median } from '../../src/domain/metrics/quantile.ts';
+import { forUsOf, type Scenario, type TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { RecordedRun } from './recordings.ts';
 
 export interface Outage {

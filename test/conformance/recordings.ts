@@ -3,9 +3,9 @@
  * their scenario, older ones say themselves what was done.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { RunDocument, RunEvent } from '../../src/document/runDocument.ts';
-import { parseScenario } from '../../src/scenario/load.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { RunDocument, RunEvent } from '../../src/domain/document/runDocument.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { parseScenario } from '../../src/input/load/load.ts';
 
 export interface RecordedClient {
   readonly fixed: string | null;

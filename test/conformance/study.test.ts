@@ -1,12 +1,12 @@
 /** What a study plays when the master dies, against recordings of real clusters that lost theirs. */
 import { describe, expect, test } from 'vitest';
-import { greatest } from '../../src/config/deployment.ts';
-import { failoversOf } from '../../src/document/failovers.ts';
-import { failoverTimeMs, promotionsOf } from '../../src/measure/figures.ts';
-import { playBlows } from '../../src/study/episode.ts';
-import { DEATH } from '../../src/study/trials.ts';
-import { drawn } from '../../src/study/work.ts';
-import { studyOf } from '../study/asking.ts';
+import { DEATH } from '../../src/analysis/study/trials.ts';
+import { drawn } from '../../src/analysis/study/work.ts';
+import { greatest } from '../../src/domain/deployment/deployment.ts';
+import { failoversOf } from '../../src/domain/document/failovers.ts';
+import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/figures.ts';
+import { playBlows } from '../../src/experiment/runner/episode.ts';
+import { studyOf } from '../analysis/study/asking.ts';
 import { RECORDED_CLUSTERS, readRecordings, scenarioOf } from './recordings.ts';
 
 const RUNS = 400;

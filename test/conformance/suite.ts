@@ -1,9 +1,9 @@
 /** Every recorded scenario against seeds of the same scenario. */
 import { readdirSync } from 'node:fs';
-import { type ComparedMeasure, compareRuns } from '../../src/compare/comparison.ts';
-import { comparedDocument, Observer } from '../../src/compare/document.ts';
-import type { Observed } from '../../src/compare/observed.ts';
-import { simulate } from '../../src/run/simulate.ts';
+import { type ComparedMeasure, compareRuns } from '../../src/analysis/compare/comparison.ts';
+import { comparedDocument, Observer } from '../../src/analysis/compare/document.ts';
+import type { Observed } from '../../src/analysis/compare/observed.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
 import { failoverSequences, type SentinelRole } from './orders.ts';
 import { readRecordings, scenarioOf } from './recordings.ts';
 

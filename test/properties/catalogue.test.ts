@@ -1,7 +1,7 @@
 /** The catalogue under random faults, around a deployment. */
 import { expect, test } from 'vitest';
-import { runOf } from '../../src/arbitraries/clusters.ts';
-import { prepare } from '../../src/run/prepare.ts';
+import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 import { witnesses } from './witnesses.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;

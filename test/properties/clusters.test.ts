@@ -1,7 +1,7 @@
 /** The catalogue under random faults, over whole clusters. */
 import { expect, test } from 'vitest';
-import { clusterOf } from '../../src/arbitraries/clusters.ts';
-import { phasedClusterOf } from '../../src/arbitraries/phases.ts';
+import { clusterOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
 import { witnesses } from './witnesses.ts';
 
 /** Put to the test by runs of their own, or around the example deployment. */

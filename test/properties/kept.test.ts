@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
-import { prepare } from '../../src/run/prepare.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 
 const FOLDER = 'test/properties/kept';
 /** The first line of a file names the laws that it concerns, and the seed with which it does. */

@@ -6,11 +6,11 @@ import type { SentinelState } from '../../models/sentinel/index.ts';
 import { catalogue } from '../../properties/catalogue.ts';
 import { Inspection } from '../../properties/checkRun.ts';
 import type { CheckContext, Verdict } from '../../properties/property.ts';
-import type { RunDocument } from '../../src/document/runDocument.ts';
+import type { RunDocument } from '../../src/domain/document/runDocument.ts';
 import type { Announcement } from '../../src/engine/world.ts';
-import { Play } from '../../src/run/play.ts';
-import { prepare } from '../../src/run/prepare.ts';
-import { processOf } from '../../src/run/roles.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { Play } from '../../src/simulation/run/play.ts';
+import { processOf } from '../../src/simulation/run/roles.ts';
 
 type Hear = (announcement: Announcement) => void;
 

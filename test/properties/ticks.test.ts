@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runOf } from '../../src/arbitraries/clusters.ts';
-import { prepare } from '../../src/run/prepare.ts';
-import { simulate } from '../../src/run/simulate.ts';
+import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 

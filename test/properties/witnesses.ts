@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
-import type { ArbitraryRun } from '../../src/arbitraries/printed.ts';
+import type { ArbitraryRun } from '../../src/experiment/arbitraries/printed.ts';
 
 const followed = catalogue.filter(({ holds }) => holds);
 

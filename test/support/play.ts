@@ -1,7 +1,7 @@
 /** Plays a timeline on 1 master, 2 replicas and 3 sentinels, and gives the run document. */
-import type { FinalView, RunDocument, RunEvent } from '../../src/document/runDocument.ts';
-import { simulate } from '../../src/run/simulate.ts';
-import { parseScenario } from '../../src/scenario/load.ts';
+import type { FinalView, RunDocument, RunEvent } from '../../src/domain/document/runDocument.ts';
+import { parseScenario } from '../../src/input/load/load.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
 
 export interface Plan {
   readonly timeline: readonly object[];

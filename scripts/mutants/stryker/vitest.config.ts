@@ -16,8 +16,8 @@ export default defineConfig({
   test: {
     include: [
       'test/{sentinel,redis,network,client,engine}/**/*.test.ts',
-      'test/config/{directives,recordedDirectives,confFile,badInput}.test.ts',
-      'test/run/{lateness,timeline,losses}.test.ts',
+      'test/input/load/{directives,recordedDirectives,confFile,badInput}.test.ts',
+      'test/simulation/run/{lateness,timeline,losses}.test.ts',
       'scripts/mutants/stryker/properties.test.ts',
     ],
     setupFiles: ['test/support/setup.ts'],

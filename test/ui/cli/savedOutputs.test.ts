@@ -10,7 +10,7 @@ const CLI = resolve('dist/cli.js');
 const EXAMPLE = 'examples/redis-ha';
 const SCENARIO = 'examples/scenarios/master-kill.yaml';
 const SHELL_INPUT = 'docker ps\nsleep 20\ndocker stop odoo19_redis_master\nsleep 10\nexit\n';
-const LOGS = readdirSync('test/import/fixtures/three-hosts')
+const LOGS = readdirSync('test/input/logs/fixtures/three-hosts')
   .filter((name) => name.endsWith('.log'))
   .sort()
   .map((name) => `logs/${name}`);
@@ -50,7 +50,7 @@ function withoutTimings(text) {
     .replace(/[\d,.]+ runs (of \d+ s )?a second and core .*/g, '<speed>');
 }
 
-let folder;
+let folder = '';
 
 function call(line) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...line.split(' ')], {
@@ -65,7 +65,7 @@ function call(line) {
 beforeAll(() => {
   folder = temporaryFolder();
   cpSync('examples', join(folder, 'examples'), { recursive: true });
-  cpSync('test/import/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
+  cpSync('test/input/logs/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
   expect(call(`run ${SCENARIO} --runs 3 --out runs.jsonl`).status).toBe(0);
 });
 

@@ -1,0 +1,135 @@
+/** Reads prometheus.yml: whom Prometheus asks, how often, and under which labels it keeps the answers. */
+import { dirname, resolve } from 'node:path';
+import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
+import { readYamlText } from '../../../util/parsing/source.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  readYaml,
+  type YamlNode,
+} from '../../../util/parsing/yamlTree.ts';
+import type { Labels } from '../promql/labels.ts';
+import type { Job, PrometheusConfig, StaticTarget } from './config.ts';
+import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './keys.ts';
+import { readRelabelings } from './readRelabel.ts';
+import { durationIn, listIn, refuseOthers } from './values.ts';
+
+/** Prometheus' own. */
+const EVERY_MS = 60_000;
+const TIMEOUT_MS = 10_000;
+
+export function isPrometheusConfig(root: YamlNode): boolean {
+  return ['scrape_configs', 'rule_files', 'alerting'].some((key) => child(root, key) !== undefined);
+}
+
+function textsIn(node: YamlNode | undefined): Labels {
+  return Object.fromEntries(
+    entriesOf(node).map(([key, { value }]) => [key, value.kind === 'scalar' ? value.text : '']),
+  );
+}
+
+function targetsIn(groups: readonly YamlNode[], problems: Problems): StaticTarget[] {
+  return groups.flatMap((group) => {
+    refuseOthers(group, ['targets', 'labels'], problems);
+    return listIn(group, 'targets', problems).flatMap((target) =>
+      target.kind === 'scalar'
+        ? { address: target.text, labels: textsIn(child(group, 'labels')), at: target.at }
+        : [],
+    );
+  });
+}
+
+/** Files with lists of targets, as file_sd_configs names them. */
+function targetsInFiles(node: YamlNode, path: string, problems: Problems): StaticTarget[] {
+  const files = listIn(node, 'file_sd_configs', problems).flatMap((each) => listIn(each, 'files', problems));
+  return files.flatMap((file) => {
+    if (file.kind !== 'scalar') return [];
+    const name = resolve(dirname(path), file.text);
+    const opened = readYamlText(name);
+    if ('error' in opened) {
+      addWarning(problems, file.at, `its targets are not known: ${opened.error}`, { found: file.text });
+      return [];
+    }
+    return targetsIn(itemsOf(readYaml(opened.text, name, problems) ?? undefined), problems);
+  });
+}
+
+interface Pace {
+  readonly everyMs: number;
+  readonly timeoutMs: number;
+}
+
+/** A time-out of its own may not be longer than the interval; one from above gives way. */
+function paceOf(node: YamlNode | undefined, above: Pace, problems: Problems): Pace {
+  const everyMs = durationIn(node, 'scrape_interval', problems) || above.everyMs;
+  const own = durationIn(node, 'scrape_timeout', problems) || null;
+  if (own !== null && own > everyMs) {
+    addError(problems, child(node, 'scrape_timeout')!.at, 'scrape_timeout is longer than scrape_interval', {
+      found: childText(node, 'scrape_timeout') ?? '',
+      expected: `at most ${everyMs / 1000}s`,
+    });
+  }
+  return { everyMs, timeoutMs: own ?? Math.min(above.timeoutMs, everyMs) };
+}
+
+function readJob(node: YamlNode, above: Pace, path: string, problems: Problems): Job[] {
+  refuseOthers(node, JOB_KEYS, problems, (key) => key.endsWith('_sd_configs'));
+  const name = childText(node, 'job_name');
+  if (name === undefined) {
+    addError(problems, node.at, 'the scrape configuration has no name', { expected: 'job_name: <name>' });
+    return [];
+  }
+  const parameters = entriesOf(child(node, 'params')).map(([key, { value }]) => {
+    const [first] = itemsOf(value);
+    return [`__param_${key}`, first?.kind === 'scalar' ? first.text : ''] as const;
+  });
+  return [
+    {
+      ...{ name, at: child(node, 'job_name')!.at },
+      ...paceOf(node, above, problems),
+      labels: {
+        job: name,
+        __scheme__: childText(node, 'scheme') ?? 'http',
+        __metrics_path__: childText(node, 'metrics_path') ?? '/metrics',
+        ...Object.fromEntries(parameters),
+      },
+      targets: [
+        ...targetsIn(listIn(node, 'static_configs', problems), problems),
+        ...targetsInFiles(node, path, problems),
+      ],
+      relabelings: readRelabelings(node, 'relabel_configs', problems),
+      metricRelabelings: readRelabelings(node, 'metric_relabel_configs', problems),
+    },
+  ];
+}
+
+function refuseTwins(jobs: readonly Job[], problems: Problems): void {
+  const names = new Set<string>();
+  for (const { name, at } of jobs) {
+    if (names.has(name))
+      addError(problems, at, 'two scrape configurations have the same name', { found: name });
+    names.add(name);
+  }
+}
+
+export function readPrometheusConfig(root: YamlNode, path: string, problems: Problems): PrometheusConfig {
+  refuseOthers(root, TOP_KEYS, problems);
+  const global = child(root, 'global');
+  refuseOthers(global, GLOBAL_KEYS, problems);
+  const pace = paceOf(global, { everyMs: EVERY_MS, timeoutMs: TIMEOUT_MS }, problems);
+  const jobs = listIn(root, 'scrape_configs', problems).flatMap((each) =>
+    readJob(each, pace, path, problems),
+  );
+  refuseTwins(jobs, problems);
+  return {
+    path,
+    ...pace,
+    evaluateEveryMs: durationIn(global, 'evaluation_interval', problems) || EVERY_MS,
+    ruleFiles: listIn(root, 'rule_files', problems).flatMap((each) =>
+      each.kind === 'scalar' ? { pattern: each.text, at: each.at } : [],
+    ),
+    jobs,
+  };
+}

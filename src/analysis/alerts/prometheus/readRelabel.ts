@@ -1,0 +1,52 @@
+/** Reads relabel_configs and metric_relabel_configs. */
+import { suggestion } from '../../../util/parsing/nearest.ts';
+import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
+import { child, childText, itemsOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { anchoredPattern } from '../promql/pattern.ts';
+import { RELABEL_KEYS } from './keys.ts';
+import { ACTIONS, type Action, type Relabeling } from './relabel.ts';
+import { listIn, refuseOthers } from './values.ts';
+
+const NEEDS_NO_TARGET: readonly string[] = ['keep', 'drop', 'labelmap', 'labeldrop', 'labelkeep'];
+
+function readOne(node: YamlNode, problems: Problems): Relabeling[] {
+  refuseOthers(node, RELABEL_KEYS, problems);
+  const written = childText(node, 'action') ?? 'replace';
+  const action = written.toLowerCase() as Action;
+  if (written.toLowerCase() === 'hashmod') {
+    addWarning(problems, child(node, 'action')!.at, 'hashmod is not followed: the label is left as it is');
+    return [];
+  }
+  if (!ACTIONS.includes(action)) {
+    const hint = suggestion(written, ACTIONS);
+    addError(problems, child(node, 'action')!.at, 'there is no such relabel action', {
+      found: written,
+      hint,
+    });
+    return [];
+  }
+  const target = childText(node, 'target_label') ?? '';
+  if (target === '' && !NEEDS_NO_TARGET.includes(action)) {
+    addError(problems, node.at, `relabel action ${action} needs a target_label`);
+    return [];
+  }
+  const text = childText(node, 'regex') ?? '(.*)';
+  const pattern = anchoredPattern(text);
+  if (pattern === null) {
+    addError(problems, child(node, 'regex')!.at, 'this regular expression cannot be read', { found: text });
+    return [];
+  }
+  const replacement = child(node, 'replacement');
+  return [
+    {
+      ...{ action, target, pattern },
+      sources: itemsOf(child(node, 'source_labels')).map((each) => (each.kind === 'scalar' ? each.text : '')),
+      separator: childText(node, 'separator') ?? ';',
+      replacement: replacement?.kind === 'scalar' ? replacement.text : '$1',
+    },
+  ];
+}
+
+export function readRelabelings(job: YamlNode, key: string, problems: Problems): Relabeling[] {
+  return listIn(job, key, problems).flatMap((each) => readOne(each, problems));
+}

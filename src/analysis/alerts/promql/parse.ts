@@ -1,0 +1,294 @@
+/** Reads PromQL by Prometheus' own grammar; what is not evaluated is refused by name, at its place. */
+import type { SyntaxNode } from '@lezer/common';
+import { parser } from '@prometheus-io/lezer-promql';
+import { suggestion } from '../../../util/parsing/nearest.ts';
+import { isAggregation, WITH_PARAMETER } from './aggregations.ts';
+import { parsePrometheusDuration } from './duration.ts';
+import type { Expression, Matcher, Matching, Selector, ValueType } from './expression.ts';
+import { FUNCTION_NAMES, signatureOf } from './functions.ts';
+import { NAME } from './labels.ts';
+import { isComparison, SET_OPERATORS } from './operators.ts';
+import { anchoredPattern } from './pattern.ts';
+
+const NOT_OURS = 'sentinelsim ';
+
+/** Why a text is not evaluated, and where in it. */
+export class ExpressionError extends Error {
+  readonly offset: number;
+  readonly found: string;
+  readonly hint: string;
+  /** Prometheus evaluates it: only sentinelsim does not. */
+  readonly isSound: boolean;
+
+  constructor(message: string, offset: number, found: string, hint = '') {
+    super(message);
+    this.isSound = message.startsWith(NOT_OURS);
+    this.offset = offset;
+    this.found = found;
+    this.hint = hint;
+  }
+}
+
+/** What stands behind a selector. */
+type Suffix = (selector: Selector) => Selector;
+
+class Reader {
+  readonly #text: string;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** `suffix`: the grammar puts a range or an offset around all that stands before it, and it belongs to the last selector there. */
+  read(node: SyntaxNode, suffix: Suffix | null = null): Expression {
+    if (suffix !== null && !TAKES_SUFFIX.includes(node.name)) {
+      this.#refuse(node, 'only a selector can have a range or an offset');
+    }
+    switch (node.name) {
+      case 'PromQL':
+      case 'ParenExpr':
+        return this.read(node.firstChild ?? this.#refuse(node, 'there is no expression'));
+      case 'NumberDurationLiteral':
+        return { kind: 'number', value: this.#number(node) };
+      case 'StringLiteral':
+        return { kind: 'text', text: this.#string(node) };
+      case 'VectorSelector':
+        return (suffix ?? unchanged)(this.#selector(node));
+      case 'MatrixSelector': {
+        const rangeMs = this.#duration(node.lastChild!);
+        return this.read(node.firstChild!, (selector) => (suffix ?? unchanged)({ ...selector, rangeMs }));
+      }
+      case 'OffsetExpr': {
+        const offsetMs = this.#duration(node.lastChild!);
+        return this.read(node.firstChild!, (selector) => (suffix ?? unchanged)({ ...selector, offsetMs }));
+      }
+      case 'UnaryExpr': {
+        const of = this.#typed(node.lastChild!, ['scalar', 'vector'], suffix);
+        return this.#textOf(node.firstChild!) === '-' ? { kind: 'negative', of } : of;
+      }
+      case 'BinaryExpr':
+        return this.#binary(node, suffix);
+      case 'AggregateExpr':
+        return this.#aggregation(node);
+      case 'FunctionCall':
+        return this.#call(node);
+      default:
+        return this.#refuse(node, `sentinelsim does not evaluate ${NOT_EVALUATED[node.name] ?? node.name}`);
+    }
+  }
+
+  #refuse(node: SyntaxNode, message: string, hint = ''): never {
+    throw new ExpressionError(message, node.from, this.#textOf(node), hint);
+  }
+
+  #textOf({ from, to }: SyntaxNode): string {
+    return this.#text.slice(from, to);
+  }
+
+  #typed(node: SyntaxNode, wanted: readonly ValueType[], suffix: Suffix | null = null): Expression {
+    const expression = this.read(node, suffix);
+    const type = typeOf(expression);
+    if (!wanted.includes(type)) {
+      this.#refuse(
+        node,
+        `here stands ${TYPE_WORDS[type]}, and not ${wanted.map((each) => TYPE_WORDS[each]).join(' or ')}`,
+      );
+    }
+    return expression;
+  }
+
+  #number(node: SyntaxNode): number {
+    const text = this.#textOf(node).toLowerCase().replaceAll('_', '');
+    const [, sign = '', digits = ''] = /^([+-]?)(.*)$/.exec(text)!;
+    const ms = digits === '0' ? null : parsePrometheusDuration(digits);
+    const known =
+      digits === 'inf' ? Number.POSITIVE_INFINITY : digits === 'nan' ? Number.NaN : Number(digits);
+    const value = ms === null ? known : ms / 1000;
+    return sign === '-' ? -value : value;
+  }
+
+  #duration(node: SyntaxNode): number {
+    const text = this.#textOf(node).replace(/\s/g, '');
+    const ms = parsePrometheusDuration(text.replace(/^[+-]/, ''));
+    if (ms === null) this.#refuse(node, 'this is no plain span of time', 'write it as 5m, 90s or 1h30m');
+    return text.startsWith('-') ? -ms : ms;
+  }
+
+  #string(node: SyntaxNode): string {
+    const text = this.#textOf(node);
+    const inner = text.slice(1, -1);
+    if (text.startsWith('`')) return inner;
+    return inner.replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|.)/g, (_all, code: string) => {
+      if (code.length > 1) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
+      return ({ n: '\n', t: '\t', r: '\r' } as Record<string, string>)[code] ?? code;
+    });
+  }
+
+  #selector(node: SyntaxNode): Selector {
+    const name = node.getChild('Identifier');
+    const matchers = childrenOf(node.getChild('LabelMatchers')).map((each) => this.#matcher(each));
+    const exact = matchers.find(({ label, operator }) => label === NAME && operator === '=');
+    const metric = name === null ? (exact?.value ?? null) : this.#textOf(name);
+    return { kind: 'selector', metric, matchers, rangeMs: null, offsetMs: 0 };
+  }
+
+  #matcher(node: SyntaxNode): Matcher {
+    const [label, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
+    if (value === undefined) {
+      // A quoted name alone is that of the metric.
+      return { label: NAME, operator: '=', value: this.#string(label.firstChild ?? label), pattern: null };
+    }
+    const wanted = this.#string(value);
+    const sign = this.#textOf(operator) as Matcher['operator'];
+    const named =
+      label.name === 'QuotedLabelName' ? this.#string(label.firstChild ?? label) : this.#textOf(label);
+    return {
+      label: named,
+      operator: sign,
+      value: wanted,
+      pattern: sign.includes('~') ? this.#pattern(value, wanted) : null,
+    };
+  }
+
+  #pattern(node: SyntaxNode, text: string): RegExp {
+    return anchoredPattern(text) ?? this.#refuse(node, 'sentinelsim cannot read this regular expression');
+  }
+
+  #binary(node: SyntaxNode, suffix: Suffix | null): Expression {
+    const children = childrenOf(node);
+    const [first, sign] = children as [SyntaxNode, SyntaxNode];
+    const operator = this.#textOf(sign).toLowerCase();
+    const fill = node.getChild('FillModifier');
+    if (fill !== null) this.#refuse(fill, 'sentinelsim does not evaluate fill');
+    const isSet = SET_OPERATORS.includes(operator);
+    const types: ValueType[] = isSet ? ['vector'] : ['scalar', 'vector'];
+    const left = this.#typed(first, types);
+    const right = this.#typed(node.lastChild!, types, suffix);
+    const isBool = node.getChild('BoolModifier') !== null;
+    const areNumbers = typeOf(left) === 'scalar' && typeOf(right) === 'scalar';
+    if (areNumbers && isComparison(operator) && !isBool) {
+      this.#refuse(sign, 'Prometheus compares two numbers only with bool', `write ${operator} bool`);
+    }
+    const matching = this.#matching(node.getChild('MatchingModifierClause'));
+    const binary = { kind: 'binary', operator, right, isBool, matching } as const;
+    // -1 ^ 2 is -(1 ^ 2), though the grammar has the sign as part of the number.
+    if (operator === '^' && first.name === 'NumberDurationLiteral' && this.#textOf(first).startsWith('-')) {
+      return { kind: 'negative', of: { ...binary, left: { kind: 'number', value: -this.#number(first) } } };
+    }
+    return { ...binary, left };
+  }
+
+  #matching(node: SyntaxNode | null): Matching {
+    if (node === null) return { labels: [], isOn: false, many: null, include: [] };
+    const many = node.getChild('GroupLeft') ? 'left' : node.getChild('GroupRight') ? 'right' : null;
+    const children = childrenOf(node);
+    const labels = children[1]?.name === 'GroupingLabels' ? this.#labels(children[1]) : [];
+    const last = children.at(-1)!;
+    const include =
+      many !== null && last.name === 'GroupingLabels' && last.from !== children[1]?.from ? last : null;
+    return { labels, isOn: node.getChild('On') !== null, many, include: this.#labels(include) };
+  }
+
+  #labels(node: SyntaxNode | null): string[] {
+    return childrenOf(node).map((each) =>
+      each.name === 'QuotedLabelName' ? this.#string(each.firstChild ?? each) : this.#textOf(each),
+    );
+  }
+
+  #aggregation(node: SyntaxNode): Expression {
+    const sign = node.getChild('AggregateOp')!;
+    const operator = this.#textOf(sign).toLowerCase();
+    if (!isAggregation(operator)) this.#refuse(sign, `sentinelsim does not evaluate ${operator}`);
+    const parameters = childrenOf(node.getChild('FunctionCallBody'));
+    const wanted = WITH_PARAMETER.includes(operator) ? 2 : 1;
+    if (parameters.length !== wanted)
+      this.#refuse(node, `${operator} takes ${wanted === 1 ? 'one parameter' : 'two parameters'}`);
+    const modifier = node.getChild('AggregateModifier');
+    return {
+      kind: 'aggregation',
+      operator,
+      isWithout: modifier !== null && modifier.getChild('Without') !== null,
+      labels: this.#labels(modifier?.getChild('GroupingLabels') ?? null),
+      parameter: wanted === 2 ? this.#typed(parameters[0]!, ['scalar']) : null,
+      of: this.#typed(parameters.at(-1)!, ['vector']),
+    };
+  }
+
+  #call(node: SyntaxNode): Expression {
+    const called = node.getChild('FunctionIdentifier')!;
+    const name = this.#textOf(called);
+    const signature = signatureOf(name);
+    if (signature === undefined) {
+      this.#refuse(called, `sentinelsim does not evaluate ${name}()`, suggestion(name, FUNCTION_NAMES));
+    }
+    const { takes, optional = 0 } = signature;
+    const given = childrenOf(node.getChild('FunctionCallBody'));
+    if (given.length > takes.length || given.length < takes.length - optional) {
+      this.#refuse(node, `${name}() takes ${takes.length} and not ${given.length} parameters`);
+    }
+    const parameters = given.map((each, place) => this.#typed(each, [takes[place]!]));
+    return { kind: 'call', name, parameters };
+  }
+}
+
+const TAKES_SUFFIX = ['VectorSelector', 'MatrixSelector', 'OffsetExpr', 'UnaryExpr', 'BinaryExpr'];
+const unchanged: Suffix = (selector) => selector;
+
+const NOT_EVALUATED: Readonly<Record<string, string>> = {
+  SubqueryExpr: 'subqueries, such as [5m:1m]',
+  StepInvariantExpr: 'the @ modifier',
+  AnchoredExpr: 'anchored',
+  SmoothedExpr: 'smoothed',
+};
+
+const TYPE_WORDS: Readonly<Record<ValueType, string>> = {
+  scalar: 'a number',
+  vector: 'a vector',
+  range: 'a selector with a range, such as [5m]',
+  text: 'a text',
+};
+
+function childrenOf(node: SyntaxNode | null): SyntaxNode[] {
+  const children: SyntaxNode[] = [];
+  for (let child = node?.firstChild ?? null; child !== null; child = child.nextSibling) {
+    if (child.name !== 'LineComment') children.push(child);
+  }
+  return children;
+}
+
+export function typeOf(expression: Expression): ValueType {
+  switch (expression.kind) {
+    case 'number':
+      return 'scalar';
+    case 'text':
+      return 'text';
+    case 'selector':
+      return expression.rangeMs === null ? 'vector' : 'range';
+    case 'negative':
+      return typeOf(expression.of);
+    case 'binary':
+      return typeOf(expression.left) === 'scalar' && typeOf(expression.right) === 'scalar'
+        ? 'scalar'
+        : 'vector';
+    case 'aggregation':
+      return 'vector';
+    case 'call':
+      return signatureOf(expression.name)!.gives;
+  }
+}
+
+/** @throws ExpressionError for what Prometheus refuses, or sentinelsim does not evaluate. */
+export function parseExpression(text: string): Expression {
+  const tree = parser.parse(text);
+  let broken: SyntaxNode | null = null;
+  tree.iterate({
+    enter: (each) => {
+      if (each.type.isError) broken ??= each.node;
+    },
+  });
+  if (broken !== null) {
+    const { from } = broken as SyntaxNode;
+    throw new ExpressionError('this is no expression of PromQL', from, text.slice(from, from + 20));
+  }
+  return new Reader(text).read(tree.topNode);
+}

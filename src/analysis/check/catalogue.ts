@@ -1,0 +1,127 @@
+/** All rules, the one that hurts most first: findings of one severity are told in this order. */
+import type { Rule } from '../../input/lint/rule.ts';
+import { aclTooWide } from '../../input/lint/rules/aclTooWide.ts';
+import { addressNotFixed } from '../../input/lint/rules/addressNotFixed.ts';
+import { backlogSmall } from '../../input/lint/rules/backlogSmall.ts';
+import { badDirective } from '../../input/lint/rules/badDirective.ts';
+import { clientDefaults } from '../../input/lint/rules/clientDefaults.ts';
+import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
+import { clientsOutsideDocker } from '../../input/lint/rules/clientsOutsideDocker.ts';
+import { clientTimeout } from '../../input/lint/rules/clientTimeout.ts';
+import { commandRenamed } from '../../input/lint/rules/commandRenamed.ts';
+import { dataFolderShared } from '../../input/lint/rules/dataFolderShared.ts';
+import { dataLossOnRestart } from '../../input/lint/rules/dataLossOnRestart.ts';
+import { defaultPassword } from '../../input/lint/rules/defaultPassword.ts';
+import { deprecatedDirective } from '../../input/lint/rules/deprecatedDirective.ts';
+import { doesNotStart } from '../../input/lint/rules/doesNotStart.ts';
+import { downAfterTooShort } from '../../input/lint/rules/downAfterTooShort.ts';
+import { failoverTimeout } from '../../input/lint/rules/failoverTimeout.ts';
+import { folderNotWritable } from '../../input/lint/rules/folderNotWritable.ts';
+import { healthcheckWrong } from '../../input/lint/rules/healthcheckWrong.ts';
+import { hostnameNotResolved } from '../../input/lint/rules/hostnameNotResolved.ts';
+import { majorityOnOneMachine } from '../../input/lint/rules/majorityOnOneMachine.ts';
+import { masterNotFound } from '../../input/lint/rules/masterNotFound.ts';
+import { masterWithoutMasterauth } from '../../input/lint/rules/masterWithoutMasterauth.ts';
+import { memoryLimit } from '../../input/lint/rules/memoryLimit.ts';
+import { minReplicasMasterOnly } from '../../input/lint/rules/minReplicasMasterOnly.ts';
+import { minReplicasTooHigh } from '../../input/lint/rules/minReplicasTooHigh.ts';
+import { missingAuthPass } from '../../input/lint/rules/missingAuthPass.ts';
+import { namesAndAddressesMixed } from '../../input/lint/rules/namesAndAddressesMixed.ts';
+import { nameVanishes } from '../../input/lint/rules/nameVanishes.ts';
+import { noDataVolume } from '../../input/lint/rules/noDataVolume.ts';
+import { noReplica } from '../../input/lint/rules/noReplica.ts';
+import { noRestartPolicy } from '../../input/lint/rules/noRestartPolicy.ts';
+import { noSentinel } from '../../input/lint/rules/noSentinel.ts';
+import { noWriteFence } from '../../input/lint/rules/noWriteFence.ts';
+import { oneMachine } from '../../input/lint/rules/oneMachine.ts';
+import { openToNetwork } from '../../input/lint/rules/openToNetwork.ts';
+import { passwordsDiffer } from '../../input/lint/rules/passwordsDiffer.ts';
+import { portsPublished } from '../../input/lint/rules/portsPublished.ts';
+import { priorityZero } from '../../input/lint/rules/priorityZero.ts';
+import { publishedPortMismatch } from '../../input/lint/rules/publishedPortMismatch.ts';
+import { quorumNeedsAll } from '../../input/lint/rules/quorumNeedsAll.ts';
+import { quorumOne } from '../../input/lint/rules/quorumOne.ts';
+import { quorumUnreachable } from '../../input/lint/rules/quorumUnreachable.ts';
+import { replicaUnusable } from '../../input/lint/rules/replicaUnusable.ts';
+import { rolesNotKept } from '../../input/lint/rules/rolesNotKept.ts';
+import { rolesOutdated } from '../../input/lint/rules/rolesOutdated.ts';
+import { scaledByHand } from '../../input/lint/rules/scaledByHand.ts';
+import { scriptNotExecutable } from '../../input/lint/rules/scriptNotExecutable.ts';
+import { sentinelConfigNotWritable } from '../../input/lint/rules/sentinelConfigNotWritable.ts';
+import { sentinelConfigShared } from '../../input/lint/rules/sentinelConfigShared.ts';
+import { sentinelStateLost } from '../../input/lint/rules/sentinelStateLost.ts';
+import { sentinelsAnnounceWrongAddress } from '../../input/lint/rules/sentinelsAnnounceWrongAddress.ts';
+import { sentinelsClosed } from '../../input/lint/rules/sentinelsClosed.ts';
+import { settingsOnMasterOnly } from '../../input/lint/rules/settingsOnMasterOnly.ts';
+import { settingWithoutEffect } from '../../input/lint/rules/settingWithoutEffect.ts';
+import { singleReplica } from '../../input/lint/rules/singleReplica.ts';
+import { singleSentinel } from '../../input/lint/rules/singleSentinel.ts';
+import { slowDetection } from '../../input/lint/rules/slowDetection.ts';
+import { tlsOneSided } from '../../input/lint/rules/tlsOneSided.ts';
+import { versionNotPinned } from '../../input/lint/rules/versionNotPinned.ts';
+import { versionOutdated } from '../../input/lint/rules/versionOutdated.ts';
+import { slowerThanPromised } from './slowerThanPromised.ts';
+
+export const RULES: readonly Rule[] = [
+  doesNotStart,
+  badDirective,
+  hostnameNotResolved,
+  sentinelConfigNotWritable,
+  folderNotWritable,
+  scriptNotExecutable,
+  masterNotFound,
+  noSentinel,
+  quorumUnreachable,
+  sentinelsClosed,
+  missingAuthPass,
+  noReplica,
+  priorityZero,
+  commandRenamed,
+  tlsOneSided,
+  dataFolderShared,
+  passwordsDiffer,
+  replicaUnusable,
+  sentinelConfigShared,
+  sentinelsAnnounceWrongAddress,
+  clientNotFollowing,
+  masterWithoutMasterauth,
+  dataLossOnRestart,
+  minReplicasTooHigh,
+  settingWithoutEffect,
+  slowerThanPromised,
+  scaledByHand,
+  slowDetection,
+  memoryLimit,
+  quorumNeedsAll,
+  nameVanishes,
+  addressNotFixed,
+  rolesOutdated,
+  rolesNotKept,
+  sentinelStateLost,
+  healthcheckWrong,
+  majorityOnOneMachine,
+  clientTimeout,
+  clientDefaults,
+  noDataVolume,
+  minReplicasMasterOnly,
+  singleSentinel,
+  singleReplica,
+  quorumOne,
+  noWriteFence,
+  downAfterTooShort,
+  failoverTimeout,
+  settingsOnMasterOnly,
+  openToNetwork,
+  clientsOutsideDocker,
+  publishedPortMismatch,
+  versionOutdated,
+  versionNotPinned,
+  noRestartPolicy,
+  oneMachine,
+  portsPublished,
+  defaultPassword,
+  aclTooWide,
+  namesAndAddressesMixed,
+  backlogSmall,
+  deprecatedDirective,
+];

@@ -1,0 +1,28 @@
+import type { Fault } from '../../input/lint/fault.ts';
+import type { PlayedRule } from '../../input/lint/rule.ts';
+import { nameOf } from '../../input/lint/site.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
+import { parseDuration } from '../../util/text/durations.ts';
+import { setting } from '../../util/text/numbers.ts';
+import { costOf } from './played.ts';
+
+export const slowerThanPromised: PlayedRule = {
+  id: 'slower-than-promised',
+  severity: 'warning',
+  when: 'The compose file promises, under x-sentinelsim, that writes are possible again within a time, and a crash of the master takes longer.',
+  costs: 'Whoever relies on the promise waits in vain.',
+  mend: 'A shorter down-after-milliseconds, or another promise.',
+  source: 'A run of this deployment',
+  find: (site) => {
+    const node = child(site.compose?.project.extension ?? undefined, 'promise');
+    const promisedUs = node?.kind === 'scalar' ? parseDuration(node.text) : null;
+    if (node === undefined || promisedUs === null) return [];
+    return site.groups.flatMap((group) => {
+      const fault: Fault = { outage: 'death', group };
+      const lasted = costOf(site, fault)?.withoutWritesMs;
+      if (lasted === undefined || lasted * 1000 <= promisedUs) return [];
+      const message = `Writes are promised again ${setting(promisedUs / 1000)} after ${nameOf(group.master)} dies, and it can take longer.`;
+      return [{ at: node.at, message, fault }];
+    });
+  },
+};

@@ -1,0 +1,54 @@
+/** What comes after the end of a run if nothing else is done: read from the same run, played on. */
+import { parseInstance } from '../../domain/document/payload.ts';
+import { list, moment } from '../../util/text/numbers.ts';
+import type { Evidence } from './evidence.ts';
+import type { Ahead } from './explanation.ts';
+
+/** The next failover of a master; null for a document alone. `isHeldForDown`: a Sentinel holds it for down at the end. */
+export function failoverAhead(evidence: Evidence, master: string, isHeldForDown: boolean): Ahead | null {
+  const later = evidence.run?.later().document;
+  if (later === undefined) return null;
+  const { durationMs } = evidence.document;
+  const failovers = later.failovers.filter((failover) => failover.master === master);
+  const attempt = failovers.find(({ tryAt }) => tryAt > durationMs);
+  const success = failovers.find(({ promotedAt }) => promotedAt !== null && promotedAt > durationMs);
+  const sdown = later.events.find(({ t, event, message }) => {
+    const about = parseInstance(message);
+    return t > durationMs && event === '+sdown' && about.type === 'master' && about.master === master;
+  });
+  const isFirst = !isHeldForDown && sdown !== undefined;
+  const beforeSuccess = attempt !== undefined && attempt.tryAt < (success?.promotedAt ?? Infinity);
+  const parts = [
+    ...(isFirst
+      ? [`${sdown.node} holds ${parseInstance(sdown.message).host} for down from ${moment(sdown.t)} on`]
+      : []),
+    ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${moment(attempt.tryAt)}`] : []),
+    success === undefined
+      ? `no ${attempt === undefined ? 'failover starts' : 'replica has become the master'} by ${moment(later.durationMs)}`
+      : `${success.leader} names ${success.to} as master from ${moment(success.promotedAt!)} on`,
+  ];
+  return {
+    until: later.durationMs,
+    moments: {
+      ...(isHeldForDown ? {} : { sdown: sdown?.t ?? null }),
+      attempt: attempt?.tryAt ?? null,
+      master: success?.promotedAt ?? null,
+    },
+    text: `if nothing else is done, ${list(parts)}`,
+  };
+}
+
+/** The next write of a client that is acknowledged; null for a document alone. */
+export function writeAhead(evidence: Evidence, client: string): Ahead | null {
+  const later = evidence.run?.later();
+  const { durationMs } = evidence.document;
+  const spans = later?.clients.find(({ name }) => name === client)?.spans ?? [];
+  const span = spans.find(({ from, to }) => (from ?? 0) <= durationMs && (to === null || to > durationMs));
+  if (later === undefined || span === undefined) return null;
+  const { durationMs: until } = later.document;
+  const what =
+    span.to === null
+      ? `no write is acknowledged by ${moment(until)}`
+      : `the next write is acknowledged at ${moment(span.to)}`;
+  return { until, moments: { write: span.to }, text: `if nothing else is done, ${what}` };
+}

@@ -1,0 +1,151 @@
+/** How a master came to be held for down: SDOWN on each Sentinel, ODOWN on those that act. */
+import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
+import { happening, isFault, isRepair } from '../../domain/document/actions/actions.ts';
+import { parseInstance, parseQuorum } from '../../domain/document/payload.ts';
+import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
+import { isTiltAgain } from '../../domain/document/states.ts';
+import { list, moment, setting, span } from '../../util/text/numbers.ts';
+import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';
+import { type Step, step, stepOf } from './explanation.ts';
+import type { Look } from './observe.ts';
+import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
+
+/** What the timeline did to a node, or to several at once, as a step. */
+export function actionStep(action: RunAction, ...nodes: readonly string[]): Step {
+  return step(action.t, list(nodes), happening(action));
+}
+
+/** Faults and returns of a node in a span. */
+export function actionsOn(evidence: Evidence, node: string, from: number, to: number): RunAction[] {
+  return evidence.document.actions.filter(
+    (action) =>
+      action.t >= from &&
+      action.t <= to &&
+      (isFault(action) || isRepair(action)) &&
+      (concernsNode(action, node) || (action.do === 'heal' && action.args.length === 0)),
+  );
+}
+
+/** What was done to the other nodes up to `to` and matters from `from` on: faults in force, and all that came later. */
+export function companySteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
+  const { sentinels, redis } = evidence.story.cast;
+  const others = [...sentinels, ...redis].filter((node) => node !== host);
+  const done = evidence.document.actions.flatMap((action) => {
+    const jump = action.do === 'clock';
+    if (action.t > to || !(isFault(action) || isRepair(action) || jump)) return [];
+    if (concernsNode(action, host) && action.t >= from) return [];
+    const matters = (node: string) =>
+      action.t >= from || (jump ? action.t >= from - TILT_PERIOD_MS : lasts(evidence, action, node, from));
+    return others
+      .filter((node) => concernsNode(action, node) && matters(node))
+      .map((node) => actionStep(action, node));
+  });
+  return [...done, ...tiltSteps(evidence, from, to)];
+}
+
+function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
+  const { events } = evidence.document;
+  const changes = eventsIn(evidence, TILTS, from - TILT_PERIOD_MS, to).filter(
+    (event) => !isTiltAgain(events, event),
+  );
+  return changes.map(({ t, node, event }) =>
+    event === '+tilt'
+      ? step(t, node, 'enters TILT: it watches for 30 s, and judges nothing', {
+          because: 'its clock jumped, or it was frozen itself for more than 2 s',
+          rule: 'S-TILT-1',
+        })
+      : step(t, node, 'leaves TILT and judges again', { rule: 'S-TILT-3' }),
+  );
+}
+
+const TILTS = new Set(['+tilt', '-tilt']);
+
+/** True when nothing has ended this fault of a node by then. */
+function lasts(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
+  if (!isFault(fault)) return false;
+  return !actionsOn(evidence, node, fault.t, by).some((action) => action !== fault && isRepair(action));
+}
+
+/** `+sdown` of one Sentinel about a master. */
+export function sdownStep(evidence: Evidence, event: RunEvent): Step {
+  const { master, host } = parseInstance(event.message);
+  const view = viewAt(evidence, event.node, master, '+sdown', event.t);
+  if (view === undefined) {
+    const downAfter = downAfterOf(evidence, master);
+    return step(event.t, event.node, `holds ${host} for down (SDOWN)`, {
+      because: downAfter === null ? '' : `no valid reply for more than down-after ${setting(downAfter)}`,
+      rule: 'S-SDOWN-5',
+    });
+  }
+  return step(event.t, event.node, `holds ${host} for down (SDOWN)`, sdownReason(view));
+}
+
+function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers'> {
+  const { silenceMs, silentSince, downAfterMs, roleReportedAt } = view;
+  if (view.downReason === 'says-slave') {
+    return {
+      because: `its INFO has called it a replica since ${moment(roleReportedAt)}, longer than down-after and two INFO periods`,
+      rule: 'S-SDOWN-5',
+      numbers: { downAfterMs, roleReportedAtMs: roleReportedAt },
+    };
+  }
+  if (view.downReason !== 'silent' || silentSince === null) {
+    const because = 'it was restarted and has not answered PING with PONG since';
+    return { because, rule: 'S-SDOWN-8', numbers: {} };
+  }
+  const errors = view.answersWithErrors ? '; it answers with an error, which does not count' : '';
+  return {
+    because: `waiting for a valid reply since ${moment(silentSince)}, for ${span(silenceMs)}: more than down-after ${setting(downAfterMs)}${errors}`,
+    rule: view.answersWithErrors ? 'S-PING-4' : 'S-SDOWN-5',
+    numbers: { silenceMs, downAfterMs, silentSinceMs: silentSince },
+  };
+}
+
+/** `+odown` of one Sentinel. */
+export function odownStep(evidence: Evidence, event: RunEvent): Step {
+  const { master } = parseInstance(event.message);
+  const view = viewAt(evidence, event.node, master, '+odown', event.t);
+  const { agree = 0, needed: quorum = 0 } = parseQuorum(event.message) ?? {};
+  const numbers = { agree, quorum };
+  const what = `the quorum is reached (ODOWN): ${agree} ${agree === 1 ? 'says' : 'say'} so, ${quorum} needed`;
+  if (view === undefined) return step(event.t, event.node, what, { rule: 'S-ODOWN-1', numbers });
+  const others = agreeing(view, event.node).slice(1);
+  const because =
+    others.length === 0
+      ? 'with quorum 1 its own opinion is enough'
+      : `${list(others)} answered that it is down`;
+  return step(event.t, event.node, what, { because, rule: 'S-ODOWN-1', numbers });
+}
+
+/** Why Sentinels that hold the master for down see no quorum; one step for all with the same reason. */
+export function noQuorumSteps(looks: readonly Look[]): Step[] {
+  const byReason = new Map<string, Look[]>();
+  for (const look of looks) {
+    const reason = noQuorumReason(look.view);
+    byReason.set(reason, [...(byReason.get(reason) ?? []), look]);
+  }
+  return [...byReason].map(([because, group]) => {
+    const { t, view, node } = group[0]!;
+    const agree = agreeing(view, node).length;
+    const nodes = group.map((look) => look.node).sort();
+    return stepOf(t, nodes, `without a quorum: ${agree} of the ${view.quorum} needed`, {
+      because,
+      rule: knowsNobody(view) ? 'S-INFO-4' : 'S-ODOWN-1',
+      numbers: { agree, quorum: view.quorum },
+    });
+  });
+}
+
+function noQuorumReason(view: MasterView): string {
+  const { peers, host } = view;
+  if (knowsNobody(view)) {
+    return `no other Sentinel and no replica is known: both are learned from ${host}, by hellos and INFO, and neither has come since the watch began, or was reset`;
+  }
+  const cut = unreachable(view);
+  const disagree = peers.filter(({ saysDown, reachable }) => !saysDown && reachable).map(({ name }) => name);
+  return [
+    ...(peers.length === 0 ? ['no other Sentinel is known'] : []),
+    ...(cut.length > 0 ? [`${list(cut)} cannot be reached`] : []),
+    ...(disagree.length > 0 ? [`${list(disagree)} did not say so when last asked`] : []),
+  ].join('; ');
+}

@@ -1,0 +1,133 @@
+/** A run under examination: its document, and what was observed besides when it was simulated here. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { parseInstance, parseQuorum, parseSwitch } from '../../domain/document/payload.ts';
+import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../input/recordings/dialects.ts';
+import { monitored, type StoryContext, storyContext } from './context.ts';
+import { type Look, type ObservedRun, observeRun } from './observe.ts';
+import type { MasterView } from './view.ts';
+
+export interface Evidence {
+  readonly story: StoryContext;
+  readonly document: ExplainableRun;
+  /** What was seen besides; null for a document alone. */
+  readonly run: ObservedRun | null;
+}
+
+export function evidenceInDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
+  const story = storyContext({ ...document, seed: document.seed ?? 0 }, deployment);
+  return { story, document, run: null };
+}
+
+const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
+
+export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
+  const run = observeRun(prepared, seed);
+  const document = { ...run.document, settings: NO_SETTINGS };
+  return { story: storyContext(run.document, prepared.scenario.deployment), document, run };
+}
+
+/** What this Sentinel knew at this event of its own. */
+export function viewAt(
+  { run }: Evidence,
+  node: string,
+  master: string,
+  event: string,
+  t: number,
+): MasterView | undefined {
+  return run?.looks.findLast(
+    (look) =>
+      look.node === node &&
+      look.view.master === master &&
+      look.event === event &&
+      Math.abs(look.t - t) < 0.02,
+  )?.view;
+}
+
+/** What Sentinels knew about this master in a span, in order. */
+export function looksIn({ run }: Evidence, master: string, from: number, to: number): Look[] {
+  return (run?.looks ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
+}
+
+/** Names of the masters that are monitored, in order of appearance. */
+export function mastersOf({ story, document }: Evidence): string[] {
+  const names = new Set<string>();
+  for (const sentinel of story.deployment?.sentinels ?? []) {
+    for (const { name } of sentinel.config.masters) names.add(name);
+  }
+  for (const event of document.events) {
+    if (event.event === '+switch-master') names.add(parseSwitch(event.message).master);
+    else if (isAboutInstance(event)) names.add(parseInstance(event.message).master);
+  }
+  for (const { master } of document.failovers) names.add(master);
+  names.delete('');
+  return [...names];
+}
+
+const INSTANCE_TYPES: ReadonlySet<string> = new Set(['master', 'slave', 'sentinel']);
+
+function isAboutInstance({ event, message }: RunEvent): boolean {
+  return /^[+-]/.test(event) && INSTANCE_TYPES.has(message.slice(0, message.indexOf(' ')));
+}
+
+/** The node that the Sentinels named as master at a moment: by the first +switch-master of each change. */
+export function masterNodeAt(evidence: Evidence, master: string, t: number): string | null {
+  let node = firstMasterNode(evidence, master);
+  for (const event of evidence.story.byEvent.get('+switch-master') ?? []) {
+    if (event.t > t) break;
+    const change = parseSwitch(event.message);
+    if (change.master === master) node = change.to;
+  }
+  return node;
+}
+
+function firstMasterNode({ story, document, run }: Evidence, master: string): string | null {
+  const seen = run?.looks.find(({ view }) => view.master === master && view.host !== '');
+  if (seen !== undefined) return seen.view.host;
+  for (const event of document.events) {
+    if (event.event === '+switch-master') {
+      const change = parseSwitch(event.message);
+      if (change.master === master) return change.from;
+    } else if (isAboutInstance(event)) {
+      const about = parseInstance(event.message);
+      if (about.master === master) return about.masterHost;
+    }
+  }
+  const { masters } = story.cast;
+  return masters.size === 1 ? [...masters][0]! : null;
+}
+
+/** What is known of a setting: from the configuration, the recording, or what events say of it. */
+export function quorumOf(evidence: Evidence, master: string): number | null {
+  const known = monitored(evidence.story, master)?.quorum ?? evidence.document.settings.quorum;
+  if (known !== null) return known;
+  for (const event of evidence.story.byEvent.get('+odown') ?? []) {
+    if (parseInstance(event.message).master !== master) continue;
+    const quorum = parseQuorum(event.message);
+    if (quorum !== null) return quorum.needed;
+  }
+  return null;
+}
+
+export function downAfterOf(evidence: Evidence, master: string): number | null {
+  return monitored(evidence.story, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
+}
+
+export function failoverTimeoutOf(evidence: Evidence, master: string): number | null {
+  return monitored(evidence.story, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
+}
+
+/** Events of these names in a span, about anything, in order. */
+export function eventsIn(
+  { document }: Evidence,
+  names: ReadonlySet<string>,
+  from: number,
+  to: number,
+): RunEvent[] {
+  return document.events.filter(({ t, event }) => t >= from && t <= to && names.has(event));
+}
+
+export function concernsNode(action: RunAction, node: string): boolean {
+  return action.args.flat().includes(node);
+}

@@ -1,0 +1,116 @@
+/** Explains a run: every failover, every one that did not happen, every span of refused writes, every lost write. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { RunFailover } from '../../domain/document/runDocument.ts';
+import { FAILOVER_OUTCOMES } from '../../domain/document/words.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../input/recordings/dialects.ts';
+import { failoverAhead } from './ahead.ts';
+import { type Episode, episodesOf } from './episodes.ts';
+import { type Evidence, evidenceInDocument, evidenceOfRun, mastersOf } from './evidence.ts';
+import type { Explanation, Finding, NoFailover } from './explanation.ts';
+import { attemptSteps, failoverFinding } from './failoverFinding.ts';
+import { lostFindings } from './lostFinding.ts';
+import { noFailoverFinding } from './noFailover.ts';
+import { isUnderWay } from './obstacle.ts';
+import { refusedFindings } from './refusedFinding.ts';
+import { waitFindings } from './waitFinding.ts';
+
+/** Simulates the run and explains it with what its Sentinels knew. */
+export function explainRun(prepared: PreparedRun, seed: number): Explanation {
+  return explanationOf(evidenceOfRun(prepared, seed));
+}
+
+/** Explains what a run document proves, and says what it does not. */
+export function explainDocument(document: ExplainableRun, deployment?: Deployment): Explanation {
+  return explanationOf(evidenceInDocument(document, deployment));
+}
+
+/** Why no replica was promoted, for each time that one was wanted; nothing of a master that was replaced. */
+export function whyNoFailover({ findings }: Explanation): NoFailover[] {
+  const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
+  const missed = findings.filter(
+    ({ kind, subject }) => (kind === 'no-failover' || kind === 'attempt') && !replaced.has(subject),
+  );
+  if (missed.length === 0 && replaced.size === 0) {
+    const text = 'No failover: nothing took the master away.';
+    return [{ master: '', text, because: '', lasting: null }];
+  }
+  return missed.map(({ subject, title, ahead, obstacle = title, lasting = null }) => ({
+    master: subject,
+    text: `${title}${ahead === null ? '' : `; ${ahead.text}`}.`,
+    because: obstacle,
+    lasting,
+  }));
+}
+
+function explanationOf(evidence: Evidence): Explanation {
+  const { scenario, about, seed, source, durationMs, clients } = evidence.document;
+  const findings = [
+    ...mastersOf(evidence).flatMap((master) => masterFindings(evidence, master)),
+    ...clients.flatMap((client) => [
+      ...waitFindings(evidence, client),
+      ...refusedFindings(evidence, client),
+      ...lostFindings(evidence, client),
+    ]),
+  ];
+  return {
+    schema: 'sentinelsim/explanation/1',
+    scenario,
+    about,
+    seed,
+    source,
+    durationMs,
+    basis: evidence.run === null ? 'document' : 'simulation',
+    findings,
+  };
+}
+
+function masterFindings(evidence: Evidence, master: string): Finding[] {
+  const failovers = evidence.document.failovers.filter((failover) => failover.master === master);
+  // A master that is taken for its own replica is promoted in its own place, and nothing is won.
+  const succeeded = failovers.filter(({ promotedAt, from, to }) => promotedAt !== null && to !== from);
+  const open = episodesOf(evidence, master).filter(
+    (episode) => !succeeded.some((failover) => belongs(failover, episode)),
+  );
+  const episodeOf = (failover: RunFailover) => open.find((episode) => belongs(failover, episode));
+  const others = failovers.filter((failover) => !succeeded.includes(failover));
+  return [
+    ...succeeded.map((failover, index) =>
+      failoverFinding(evidence, failover, succeeded[index + 1]?.tryAt ?? evidence.document.durationMs),
+    ),
+    ...open.map((episode) =>
+      noFailoverFinding(
+        evidence,
+        episode,
+        others.filter((failover) => episodeOf(failover) === episode),
+      ),
+    ),
+    ...others
+      .filter((failover) => episodeOf(failover) === undefined)
+      .map((failover) => attemptFinding(evidence, failover)),
+  ].sort((a, b) => a.at - b.at);
+}
+
+/** A forced failover belongs to no episode: it needs none. */
+function belongs(failover: RunFailover, { host, from, until }: Episode): boolean {
+  if (failover.from !== host || failover.odownAt === null) return false;
+  return failover.tryAt >= from && failover.tryAt <= (until ?? Number.POSITIVE_INFINITY) + 1000;
+}
+
+function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
+  const { master, leader, epoch, outcome, tryAt, abortedAt } = failover;
+  const goesOn = isUnderWay(evidence, failover);
+  const end = goesOn ? 'under way when the run ends' : FAILOVER_OUTCOMES[outcome].ended;
+  return {
+    kind: 'attempt',
+    subject: master,
+    title: `${master}: the attempt of ${leader} in epoch ${epoch}: ${end}`,
+    at: tryAt,
+    until: abortedAt,
+    steps: attemptSteps(evidence, failover),
+    ahead: goesOn ? failoverAhead(evidence, master, true) : null,
+    toChange: [],
+    unknown: [],
+  };
+}

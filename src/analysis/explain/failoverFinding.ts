@@ -1,0 +1,121 @@
+/** One attempt to fail over, told from its cause to its end. */
+
+import { isFault } from '../../domain/document/actions/actions.ts';
+import type { RunFailover } from '../../domain/document/runDocument.ts';
+import { downSpans } from '../../domain/document/states.ts';
+import { phasesOf } from '../../domain/metrics/phases.ts';
+import { setting, span } from '../../util/text/numbers.ts';
+import { actionStep, actionsOn, companySteps, odownStep, sdownStep } from './downSteps.ts';
+import { electedStep, notElectedStep, tryStep, voteSteps } from './electionSteps.ts';
+import { downAfterOf, type Evidence } from './evidence.ts';
+import { type Finding, inOrder, type Step, step } from './explanation.ts';
+import { oldMasterSteps } from './oldMasterSteps.ts';
+import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
+
+/** A failover that made a replica the master. `until` ends the story: the next failover, or the run. */
+export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
+  const { master, from, to, leader, promotedAt, switchAt, odownAt } = failover;
+  const { events, actions } = evidence.document;
+  const { startAt, phases, switchAt: first } = phasesOf(failover, events, actions);
+  const began = actions.find(({ t, args }) => t === startAt && args.flat().includes(from));
+  const isCommand = odownAt === null || began?.do === 'command';
+  const start = isCommand ? 'the command' : began === undefined ? 'the first SDOWN' : 'the fault';
+  const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(isFault);
+  const done = odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
+  const duration = first === null ? '' : `: first +switch-master ${span(first - startAt)} after ${start}`;
+  const detect = phases.find(({ name }) => name === 'detect')?.ms ?? 0;
+  return {
+    kind: 'failover',
+    subject: master,
+    title: `${master}: failover from ${from} to ${to}, led by ${leader}${duration}`,
+    at: startAt,
+    until: switchAt,
+    steps: inOrder([
+      ...done.map((action) => actionStep(action, from)),
+      ...companySteps(evidence, from, startAt, promotedAt ?? until),
+      ...downSteps(evidence, failover),
+      ...attemptSteps(evidence, failover),
+      ...switchSteps(evidence, failover),
+      ...endSteps(evidence, failover),
+      ...oldMasterSteps(evidence, failover, until),
+    ]),
+    ahead: null,
+    toChange: first === null ? [] : adviceFor(downAfterOf(evidence, master), detect, first - startAt),
+    unknown: evidence.run !== null ? [] : [UNKNOWN],
+  };
+}
+
+const UNKNOWN =
+  'the log shows neither the tests of the selection nor the times of INFO and PING: why this replica, and why just then, cannot be known from it';
+
+/** A fault that is seen at once is seen this long after down-after at the latest (S-SDOWN-2). */
+const SEEN_MS = 1500;
+
+/** What delayed the failover most, if something can be done about it. */
+function adviceFor(downAfterMs: number | null, detectMs: number, totalMs: number): string[] {
+  if (downAfterMs === null || detectMs > downAfterMs + SEEN_MS || detectMs < 0.6 * totalMs) return [];
+  return [
+    `${span(detectMs)} of the ${span(totalMs)} is down-after-milliseconds (${setting(downAfterMs)}): a smaller value makes the failover that much faster, and pauses of that length look like deaths`,
+  ];
+}
+
+/** The steps of the attempt itself, to election, selection and promotion, or to its abort. */
+export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] {
+  const elected = electedStep(evidence, failover);
+  return inOrder([
+    tryStep(evidence, failover),
+    ...voteSteps(evidence, failover),
+    ...(elected === null ? [] : [elected]),
+    ...selectionSteps(evidence, failover),
+    ...promotionSteps(evidence, failover),
+    ...abortSteps(evidence, failover),
+  ]);
+}
+
+function abortSteps(evidence: Evidence, failover: RunFailover): Step[] {
+  const { leader, abortedAt, to, outcome, promotedAt } = failover;
+  if (abortedAt === null || promotedAt !== null) return [];
+  if (outcome === 'not-elected') return [notElectedStep(evidence, failover)];
+  if (outcome === 'no-good-replica') return noGoodReplicaSteps(evidence, failover);
+  if (outcome !== 'replica-timeout') return [];
+  const what = `gives up: ${to} did not become a master within failover-timeout`;
+  return [step(abortedAt, leader, what, { because: `INFO never showed ${to} as a master`, rule: 'S-FSM-6' })];
+}
+
+/** SDOWN and ODOWN of the old master that were in force when the attempt began, or came before it ended. */
+function downSteps(evidence: Evidence, failover: RunFailover): Step[] {
+  const { electedAt, abortedAt, tryAt, from, master } = failover;
+  const end = (electedAt ?? abortedAt ?? tryAt) + 1100;
+  return downSpans(evidence.document.events)
+    .filter((span) => span.type === 'master' && span.host === from && span.master === master)
+    .filter((span) => span.from <= end && (span.until === null || span.until > tryAt))
+    .map(({ began }) => (began.event === '+sdown' ? sdownStep(evidence, began) : odownStep(evidence, began)));
+}
+
+/** How the failover was left when its leader did not bring it to an end. */
+function endSteps(evidence: Evidence, failover: RunFailover): Step[] {
+  const { outcome, leader, to, promotedAt } = failover;
+  if (outcome === 'completed') return [];
+  const gone = evidence.document.events.find(
+    ({ t, node, event }) => node === leader && t >= promotedAt! && ENDS.has(event),
+  );
+  if (gone !== undefined) {
+    return [
+      step(gone.t, leader, 'ends before its failover does', {
+        because: `the others hold ${to} for the master by its hellos, if one got through`,
+        rule: 'S-HELLO-10',
+      }),
+    ];
+  }
+  if (outcome === 'unfinished') {
+    return [
+      step(evidence.document.durationMs, leader, 'has not finished when the run ends', {
+        because: 'it waits until every replica that is up follows',
+        rule: 'S-RECONF-6',
+      }),
+    ];
+  }
+  return [];
+}
+
+const ENDS = new Set(['exited', 'simulated-crash', 'ready']);

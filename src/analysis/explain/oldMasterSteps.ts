@@ -1,0 +1,117 @@
+/** What became of the old master after a failover: a second master until a Sentinel demotes it. */
+
+import { isRepair } from '../../domain/document/actions/actions.ts';
+import { parseInstance } from '../../domain/document/payload.ts';
+import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
+import { moment, setting, span } from '../../util/text/numbers.ts';
+import { actionStep, actionsOn } from './downSteps.ts';
+import { type Evidence, viewAt } from './evidence.ts';
+import { type Step, step } from './explanation.ts';
+
+/** Steps from the promotion to the next failover of this master, about the old one. */
+export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until: number): Step[] {
+  const { from, promotedAt } = failover;
+  if (promotedAt === null) return [];
+  const about = (event: string) =>
+    (evidence.story.byEvent.get(event) ?? []).find(
+      ({ t, message }) => t >= promotedAt && t <= until && parseInstance(message).host === from,
+    );
+  const of = (event: string, message: RegExp) =>
+    (evidence.story.byEvent.get(event) ?? []).find(
+      (each) => each.node === from && each.t >= promotedAt && each.t <= until && message.test(each.message),
+    );
+  const demoted = of('role-changed', /^replica/);
+  const returned = actionsOn(evidence, from, promotedAt, demoted?.t ?? until)
+    .filter(isRepair)
+    .at(-1);
+  const order = about('+convert-to-slave') ?? about('+slave-reconf-sent');
+  const steps: Step[] = [];
+  const ready = returned === undefined ? of('ready', /^/) : undefined;
+  if (returned !== undefined) steps.push(actionStep(returned, from));
+  if (ready !== undefined) steps.push(step(ready.t, from, 'was started again, and accepts connections'));
+  if (order !== undefined && order.event === '+convert-to-slave') steps.push(demotionStep(evidence, order));
+  if (demoted !== undefined) {
+    const backAt = returned?.t ?? ready?.t;
+    const since = backAt ?? promotedAt;
+    steps.push(
+      step(
+        demoted.t,
+        from,
+        `is a replica now, ${span(demoted.t - since)} after ${backAt === undefined ? 'the promotion' : 'its return'}`,
+        {
+          because: order === undefined ? 'it was configured as one' : '',
+          rule: null,
+          numbers: { secondMasterMs: demoted.t - since },
+        },
+      ),
+      ...syncSteps(evidence, from, demoted.t, until),
+    );
+  }
+  return steps;
+}
+
+function demotionStep(evidence: Evidence, order: RunEvent): Step {
+  const { host, master } = parseInstance(order.message);
+  const view = viewAt(evidence, order.node, master, '+convert-to-slave', order.t);
+  const replica = view?.replicas.find(({ name }) => name === host);
+  if (replica === undefined) {
+    return step(order.t, order.node, `tells ${host} to be a replica`, {
+      because: 'it called itself a master for more than 8 s in two INFOs, and INFO comes every 10 s',
+      rule: 'S-ROLE-5',
+    });
+  }
+  const { roleReportedAt, infoPeriodMs, demotion } = replica;
+  const { waitMs, since, reason } = demotion;
+  const down = reason === 'down' ? `, also after it was held for down at ${moment(since)}` : '';
+  return step(order.t, order.node, `tells ${host} to be a replica`, {
+    because: `its INFO of ${moment(roleReportedAt)} called it a master; ${setting(waitMs)} have to pass${down}, and the first INFO after that came ${span(order.t - roleReportedAt)} later`,
+    rule: reason === 'down' ? 'S-ROLE-9' : 'S-ROLE-5',
+    numbers: { roleReportedAtMs: roleReportedAt, waitMs, infoPeriodMs },
+  });
+}
+
+function failedSync(node: string, failed: readonly RunEvent[]): Step {
+  const [first] = failed;
+  const times = failed.length;
+  const until = times === 1 ? '' : `, ${times} times until ${moment(failed.at(-1)!.t)}`;
+  return step(first!.t, node, `cannot write its copy to disk, and asks for another at once${until}`, {
+    because: first!.message,
+    rule: 'R-FULL-8',
+    numbers: { times },
+  });
+}
+
+function syncSteps(evidence: Evidence, node: string, from: number, until: number): Step[] {
+  const steps: Step[] = [];
+  const events = evidence.document.events.filter(({ t }) => t >= from && t <= until);
+  const failed = events.filter(({ node: where, event }) => where === node && event === 'full-resync-failed');
+  for (const { t, node: where, event, message } of events) {
+    if (event === 'partial-resync-refused' && where !== node) {
+      // Every copy that is given up is asked for in the same way.
+      if (failed.length > 0 && t > failed[0]!.t) continue;
+      const text = message === '' ? '' : message.replace(/ \(.*\)$/, '');
+      steps.push(
+        step(t, where, `cannot continue ${node}'s stream: everything has to be sent`, {
+          because: text,
+          rule: 'R-PSYNC-1',
+        }),
+      );
+    } else if (where !== node) continue;
+    else if (event === 'full-resync-failed') {
+      if (t === failed[0]!.t) steps.push(failedSync(node, failed));
+    } else if (event === 'partial-resync') {
+      steps.push(step(t, node, 'is in sync: it went on where it stopped', { rule: 'R-PSYNC-1' }));
+      break;
+    } else if (event === 'full-resync-done') {
+      const numbers = { afterMs: t - from };
+      steps.push(
+        step(t, node, `is in sync, ${span(t - from)} after it was told: all its data is replaced`, {
+          rule: 'R-FULL-3',
+          numbers,
+        }),
+      );
+      break;
+    }
+  }
+  return steps;
+}

@@ -1,0 +1,169 @@
+/** What items of a checklist and claims with a number are about, and how a run answers them. */
+import { count, list, span } from '../../../util/text/numbers.ts';
+import { type Evidence, longestGapMs, lostIn } from './evidence.ts';
+
+export interface Answer {
+  /** Null: no run can tell. */
+  readonly isSo: boolean | null;
+  readonly what: string;
+}
+
+interface Topic {
+  readonly speaks: RegExp;
+  /** Whoever writes it in a text promises it. */
+  readonly isClaim?: true;
+  answer(evidence: Evidence, text: string): Answer;
+}
+
+const yesOrNo = (isSo: boolean, what: string): Answer => ({ isSo, what });
+
+/** `<10s`, `within 10 seconds`, `under 1 min` → ms. */
+function limitMs(text: string): number | null {
+  const [, amount, unit = 's'] =
+    /(?:<|≤|under|within|below|less than|in|unter|en menos de)\s*~?(\d+(?:\.\d+)?)\s*(ms|s|sec|seconds?|min|minutes?|Sekunden|segundos)\b/i.exec(
+      text,
+    ) ?? [];
+  if (amount === undefined) return null;
+  return Number(amount) * (unit === 'ms' ? 1 : /^min/i.test(unit) ? 60_000 : 1000);
+}
+
+const TOPICS: readonly Topic[] = [
+  {
+    speaks:
+      /\bsynchronous(?:ly)? replicat|\breplication is synchronous|\bbefore (?:the )?ACK\b|\bsynchrone Replikation/i,
+    isClaim: true,
+    answer(evidence) {
+      const lost = lostIn(evidence.cut());
+      const cost =
+        lost === 0
+          ? ''
+          : `; ${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost when the master is cut off for 30 s`;
+      return yesOrNo(false, `Redis answers a write before any replica has it${cost}`);
+    },
+  },
+  {
+    speaks: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
+    isClaim: true,
+    answer: (evidence) =>
+      yesOrNo(false, `nobody can write for ${span(longestGapMs(evidence.crash()))} when the master crashes`),
+  },
+  {
+    speaks: /\bdata (?:integrity|loss|intact)|\bno (?:data|writes?) (?:is |are )?lost|Datenverlust/i,
+    isClaim: true,
+    answer(evidence) {
+      const lost =
+        lostIn(evidence.crash()) + evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
+      return yesOrNo(
+        lost === 0,
+        lost === 0
+          ? 'no acknowledged write is lost when the master crashes'
+          : `${count(lost, 'acknowledged write')} lost when the master crashes`,
+      );
+    },
+  },
+  {
+    speaks: /\bfail-?over\b|\btakes? over\b|Ausfalltest|Umschalt/i,
+    isClaim: true,
+    answer(evidence, text) {
+      const { tests } = evidence.crash();
+      const stuck = tests.find(({ heir }) => heir === null);
+      if (stuck !== undefined) return yesOrNo(false, `nobody takes over when ${stuck.master} crashes`);
+      const tookMs = Math.max(...tests.map((test) => test.tookMs ?? 0));
+      const limit = limitMs(text);
+      return yesOrNo(
+        limit === null || tookMs <= limit,
+        `${list(tests.map(({ heir }) => heir!))} ${tests.length === 1 ? 'takes' : 'take'} over after ${span(tookMs)}`,
+      );
+    },
+  },
+  {
+    speaks:
+      /\bcontainers?\b.*\b(?:healthy|run|running|up|started)\b|\ball (?:nodes|services)\b.*\b(?:up|running|healthy)\b|Container laufen/i,
+    answer({ start, sick }) {
+      const nodes = [...start.nodes.values()];
+      const up = nodes.filter(({ isUp }) => isUp).length;
+      if (sick.length > 0)
+        return yesOrNo(false, `${list(sick)} ${sick.length === 1 ? 'is' : 'are'} unhealthy`);
+      return yesOrNo(up === nodes.length, `${up} of ${nodes.length} run`);
+    },
+  },
+  {
+    speaks:
+      /\breplication (?:lag|delay)|\breplicas? (?:are |is )?(?:in sync|connected|synced|healthy)|\blag\b/i,
+    answer({ start }) {
+      const replicas = [...start.nodes.values()].filter(({ role }) => role === 'replica');
+      const linked = replicas.filter(({ link }) => link === 'up').length;
+      return yesOrNo(
+        linked === replicas.length,
+        `${linked} of ${count(replicas.length, 'replica')} ${linked === 1 ? 'is' : 'are'} in sync`,
+      );
+    },
+  },
+  {
+    speaks:
+      /\bsentinels?\b.*\b(?:detect|monitor|agree|see|know|watch|connected)|Sentinels? (?:kennen|sehen)/i,
+    answer({ deployment, start }) {
+      const up = deployment.sentinels.filter(({ name }) => start.nodes.get(name)?.isUp === true).length;
+      const masters = [...start.masters.values()];
+      return yesOrNo(
+        masters.length > 0 && up === deployment.sentinels.length,
+        `${up} of ${deployment.sentinels.length} Sentinels run, and name ${list(masters)}`,
+      );
+    },
+  },
+  {
+    speaks: /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
+    answer: ({ published }) =>
+      yesOrNo(
+        published.length === 0,
+        published.length === 0
+          ? 'no port of Redis is published'
+          : `published on the host: ${list(published)}`,
+      ),
+  },
+  {
+    speaks: /\bpasswords?\b|\bauthenticat|\bPasswort|contraseña/i,
+    answer({ deployment, text }) {
+      const open = deployment.redis.find(
+        ({ config }) => config.requirepass === '' && config.users.length === 0,
+      );
+      if (open !== undefined) return yesOrNo(false, `${open.name} asks for no password`);
+      const told = deployment.redis.some(
+        ({ config }) => config.requirepass !== '' && text.includes(config.requirepass),
+      );
+      return told
+        ? yesOrNo(false, 'the password stands in this document')
+        : { isSo: null, what: 'a password is set; who else knows it cannot be seen' };
+    },
+  },
+  {
+    speaks: /\bbackups?\b|\bpersisten|\bRDB\b|\bAOF\b|Sicherung/i,
+    answer({ deployment }, text) {
+      const masters = deployment.redis.filter(({ config }) => config.replicaof === null);
+      const rdb = masters.every(({ config }) => config.save.length > 0);
+      const aof = masters.every(({ config }) => config.appendonly);
+      const isSo = (rdb || !/\bRDB\b/.test(text)) && (aof || !/\bAOF\b/.test(text)) && (rdb || aof);
+      const kept = [...(rdb ? ['RDB'] : []), ...(aof ? ['AOF'] : [])];
+      return yesOrNo(
+        isSo,
+        `${list(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${kept.length === 0 ? 'neither RDB nor AOF' : list(kept)}`,
+      );
+    },
+  },
+  {
+    speaks: /\bquorum\b/i,
+    answer({ deployment }, text) {
+      const quorum = deployment.sentinels[0]?.config.masters[0]?.quorum ?? 0;
+      const said = /quorum\D{0,12}(\d+)/i.exec(text)?.[1];
+      const enough = quorum <= deployment.sentinels.length;
+      return yesOrNo(
+        enough && (said === undefined || Number(said) === quorum),
+        `quorum ${quorum} of ${deployment.sentinels.length}`,
+      );
+    },
+  },
+];
+
+export function topicOf(text: string): Topic | undefined {
+  return TOPICS.find(({ speaks }) => speaks.test(text));
+}

@@ -1,0 +1,43 @@
+/** What the first word of a line tells. */
+import { parseRequest } from '../../../../models/parseRequest.ts';
+
+/** Programs that have to do with the cluster, and what shells know themselves. */
+const COMMANDS = new Set(
+  `docker docker-compose podman podman-compose kubectl helm redis-cli valkey-cli redis-server redis-sentinel valkey-server systemctl service
+  sudo alias shopt cd cp mv rm mkdir touch ln ls cat echo printf sed awk grep egrep head tail cut tr sort uniq wc tee xargs find chmod chown tar gzip gunzip
+  sleep watch while until for if case export set source . test [ [[ time timeout ping nc telnet curl wget ssh scp rsync diff date exit true false
+  kill pkill killall ps top df du free env nohup seq read function journalctl iptables tc ip ss netstat lsof git make npm npx pip python python3
+  node bash sh zsh apt apt-get yum dnf brew apk jq openssl vi vim nano less more bc column nslookup dig getent host hostname id whoami uname`
+    .split(/\s+/)
+    .filter((word) => word !== ''),
+);
+
+export function firstWord(line: string): string {
+  const bare = line.trim().replace(/^(?:[A-Za-z_]\w*=(?:"[^"]*"|'[^']*'|\$\([^)]*\)|\S*)\s+)+(?=\S)/, '');
+  return /^[^\s;|&()]+/.exec(bare)?.[0] ?? '';
+}
+
+/** Whether a shell would find something to do in this line. */
+export function isCommand(line: string): boolean {
+  const word = firstWord(line);
+  if (COMMANDS.has(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word)) return true;
+  return /^[A-Za-z_]\w*=/.test(line.trim()) || /^[A-Za-z_][\w-]*\s*\(\)/.test(line.trim());
+}
+
+/** A line after an open prompt that must be for the shell again. */
+export function isShellStart(line: string): boolean {
+  return isCommand(line) && !isRedisCommand(line);
+}
+
+const MORE =
+  /^(?:SENTINEL|CLUSTER|MODULE|LATENCY|MEMORY|OBJECT|XADD|XRANGE|ZADD|ZRANGE|HSET|HGETALL|SADD|SMEMBERS|MGET|MSET|TTL|EXPIRE|INCR|SCAN|SELECT|HELLO)$/;
+
+/** `SET a b`, as one types it into redis-cli. */
+export function isRedisCommand(line: string): boolean {
+  const words = line.trim().split(/\s+/);
+  const name = words[0] ?? '';
+  if (!/^[A-Za-z]+$/.test(name) || (COMMANDS.has(name) && name !== 'exit')) return false;
+  if (MORE.test(name.toUpperCase())) return true;
+  const { kind } = parseRequest(words);
+  return kind !== 'UNKNOWN';
+}

@@ -1,0 +1,163 @@
+/** Study files: what a command's options say, and more. */
+import { dirname } from 'node:path';
+import * as z from 'zod';
+import type { Reading } from '../../domain/deployment/reading.ts';
+import { deploymentSchema } from '../../domain/scenario/schema.ts';
+import { name, word } from '../../domain/scenario/shapes.ts';
+import type { Fault } from '../../experiment/faults/faults.ts';
+import { type Application, readApplication } from '../../experiment/runner/applications.ts';
+import { readingOf } from '../../input/load/load.ts';
+import { lazy } from '../../util/memoize.ts';
+import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { pathFrom, pathKind, readYamlText } from '../../util/parsing/source.ts';
+import { check } from '../../util/parsing/validate.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  readYaml,
+  toPlain,
+  type YamlEntry,
+  type YamlNode,
+} from '../../util/parsing/yamlTree.ts';
+import type { Dimension, Wish } from './dimensions.ts';
+import type { Drill } from './drills.ts';
+import { faultsSchema, readFaults } from './faultList.ts';
+
+const deployment = lazy(() =>
+  z.union([z.string().min(1), deploymentSchema()], { error: 'the path of a deployment is expected' }),
+);
+
+export const studySchema = lazy(() =>
+  z.strictObject({
+    question: z.string().optional().meta({ description: 'what the study is to answer, as its title' }),
+    deployment: z
+      .union([deployment(), z.array(deployment()).min(1)])
+      .meta({ description: 'a deployment, or several that are compared' }),
+    client: z
+      .string()
+      .min(1)
+      .optional()
+      .meta({ description: 'the client library in use, as --client has it' }),
+    vary: z
+      .record(z.string(), z.union([word, z.array(word).min(1)]), {
+        error: 'names with lists of values are expected',
+      })
+      .optional()
+      .meta({ description: 'what is tried: every combination of these values' }),
+    variants: z
+      .record(name, z.union([z.null(), z.record(z.string(), word)]), {
+        error: 'names with what is set in each variant are expected',
+      })
+      .optional()
+      .meta({ description: 'variants of their own, by name; deployment: takes other files' }),
+    faults: faultsSchema().optional(),
+    require: z
+      .array(z.string().min(1))
+      .optional()
+      .meta({ description: 'what must hold, as --require has it' }),
+  }),
+);
+
+/** A deployment with what is said beside its path. */
+export interface Place {
+  readonly path: string;
+  readonly reading: Reading;
+}
+
+export interface NamedVariant {
+  readonly name: string;
+  readonly wishes: readonly Wish[];
+  /** Null: that of the study. */
+  readonly place: Place | null;
+}
+
+export interface Question {
+  /** Null: made of what varies. */
+  readonly question: string | null;
+  readonly places: readonly Place[];
+  readonly dimensions: readonly Dimension[];
+  readonly named: readonly NamedVariant[];
+  readonly faults: readonly (Fault | Drill)[] | null;
+  readonly require: readonly string[];
+  readonly application: Application | null;
+}
+
+function placeOf(node: YamlNode, file: string, problems: Problems): Place {
+  const from = dirname(file);
+  const path = pathFrom(from, node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? ''));
+  if (pathKind(path) === 'missing') {
+    const at = child(node, 'path')?.at ?? node.at;
+    addError(problems, at, 'cannot read the deployment: No such file or directory', {
+      found: path,
+      expected: 'a docker-compose.yml or its folder, relative to this file',
+    });
+  }
+  return { path, reading: readingOf(node, from) };
+}
+
+function wishOf(name: string, { keyAt }: YamlEntry, value: YamlNode): Wish {
+  return { name, value: String(toPlain(value)), nameAt: keyAt, valueAt: value.at };
+}
+
+function namedOf(name: string, node: YamlNode, file: string, problems: Problems): NamedVariant {
+  const entries = entriesOf(node);
+  const other = entries.find(([key]) => key === 'deployment')?.[1].value;
+  const wishes = entries.filter(([key]) => key !== 'deployment');
+  return {
+    name,
+    wishes: wishes.map(([key, entry]) => wishOf(key, entry, entry.value)),
+    place: other === undefined ? null : placeOf(other, file, problems),
+  };
+}
+
+/** A file that says what varies, not what is run. */
+export function isStudy(root: YamlNode): boolean {
+  return (
+    ['vary', 'variants'].some((key) => child(root, key) !== undefined) &&
+    child(root, 'services') === undefined
+  );
+}
+
+function rootOf(path: string, expected: string): YamlNode {
+  const problems: Problems = [];
+  const opened = readYamlText(path);
+  if ('error' in opened) addError(problems, startOf(path), opened.error, { expected, hint: opened.hint });
+  const root = 'error' in opened ? null : readYaml(opened.text, path, problems);
+  throwErrors(problems);
+  return root!;
+}
+
+/** Null: the file is no study. Throws an InputError for one that cannot be used. */
+export function readStudyFile(path: string): Question | null {
+  if (pathKind(path) !== 'file') return null;
+  const root = rootOf(path, 'a study, a scenario or a deployment');
+  if (!isStudy(root)) return null;
+  const problems: Problems = [];
+  check(studySchema(), root, problems);
+  throwErrors(problems);
+  const faults = child(root, 'faults');
+  const client = childText(root, 'client');
+  const question: Question = {
+    question: childText(root, 'question') ?? null,
+    places: itemsOf(child(root, 'deployment')).map((node) => placeOf(node, path, problems)),
+    dimensions: entriesOf(child(root, 'vary')).map(([key, entry]) =>
+      itemsOf(entry.value).map((value) => wishOf(key, entry, value)),
+    ),
+    named: entriesOf(child(root, 'variants')).map(([key, { value }]) => namedOf(key, value, path, problems)),
+    faults: faults === undefined ? null : readFaults(faults, problems),
+    require: itemsOf(child(root, 'require')).map((item) => String(toPlain(item))),
+    application: client === undefined ? null : readApplication(client),
+  };
+  throwErrors(problems);
+  return question;
+}
+
+/** The file that `--faults` names. */
+export function readFaultFile(path: string): readonly (Fault | Drill)[] {
+  const problems: Problems = [];
+  const faults = readFaults(rootOf(path, 'a preset, or a file with faults'), problems);
+  throwErrors(problems);
+  return faults;
+}

@@ -1,0 +1,129 @@
+/** What a message is to somebody who watches: its kind, and its words. */
+import {
+  HELLO_CHANNEL,
+  helloText,
+  type Message,
+  type Payload,
+  type Reply,
+  type Request,
+} from '../../../models/commands.ts';
+import { requestWords } from '../../../models/requestWords.ts';
+import { replyJson } from '../../domain/document/replyJson.ts';
+
+export const MESSAGE_KINDS = [
+  'ping',
+  'info',
+  'hello',
+  /** Is this master down? */
+  'question',
+  /** The same, with the wish for a vote. */
+  'vote',
+  /** Whom to copy, or nobody. */
+  'order',
+  'write',
+  'read',
+  /** Who is the master? */
+  'lookup',
+  /** A piece of a replication stream, or a whole data set. */
+  'data',
+  'ack',
+  'other',
+] as const;
+
+export type MessageKind = (typeof MESSAGE_KINDS)[number];
+
+const ONE_WAY: ReadonlySet<string> = new Set([
+  'message',
+  'subscribed',
+  'stream',
+  'newline',
+  'rdb-begin',
+  'rdb-end',
+]);
+const REPLIES: ReadonlySet<string> = new Set([
+  'status',
+  'error',
+  'integer',
+  'bulk',
+  'array',
+  'map',
+  'info',
+  'fullresync',
+  'continue',
+]);
+
+export function isReply(message: Message): message is Reply {
+  return REPLIES.has(message.kind);
+}
+
+/** Nobody answers it. */
+export function isOneWay(message: Message): boolean {
+  return ONE_WAY.has(message.kind) || (message.kind === 'REPLCONF' && message.option === 'ACK');
+}
+
+export function kindOf(message: Message): MessageKind {
+  switch (message.kind) {
+    case 'PING':
+      return 'ping';
+    case 'INFO':
+      return 'info';
+    case 'PUBLISH':
+    case 'message':
+      return message.channel === HELLO_CHANNEL ? 'hello' : 'other';
+    case 'IS-MASTER-DOWN-BY-ADDR':
+      return message.runId === '*' ? 'question' : 'vote';
+    case 'REPLICAOF':
+      return 'order';
+    case 'SET':
+    case 'DEL':
+      return 'write';
+    case 'GET':
+      return 'read';
+    case 'SENTINEL':
+      return /^get-master-addr/i.test(message.words[0] ?? '') ? 'lookup' : 'other';
+    case 'stream':
+    case 'rdb-begin':
+    case 'rdb-end':
+      return 'data';
+    case 'REPLCONF':
+      return message.option === 'ACK' ? 'ack' : 'other';
+    default:
+      return 'other';
+  }
+}
+
+const payloadText = (payload: Payload) => (typeof payload === 'string' ? payload : helloText(payload));
+
+function itemText(command: { readonly kind: string } & Partial<Record<'key' | 'payload', unknown>>): string {
+  if (command.kind === 'PUBLISH') return `PUBLISH ${payloadText(command.payload as Payload)}`;
+  return command.key === undefined ? command.kind : `${command.kind} ${String(command.key)}`;
+}
+
+/** As it would stand in a capture of the wire, passwords left out. */
+export function messageText(message: Message): string {
+  if (isReply(message)) return replyText(message);
+  switch (message.kind) {
+    case 'AUTH':
+      return 'AUTH';
+    case 'subscribed':
+      return `subscribed to ${message.channel}`;
+    case 'message':
+      return `message ${message.channel} ${payloadText(message.payload)}`;
+    case 'stream':
+      return message.items.map(({ command }) => itemText(command)).join(', ');
+    case 'newline':
+      return 'a newline';
+    case 'rdb-begin':
+      return 'the data set begins';
+    case 'rdb-end':
+      return 'the data set ends';
+    default:
+      return requestWords(message as Request).join(' ');
+  }
+}
+
+function replyText(reply: Reply): string {
+  if (reply.kind === 'info') return 'its INFO';
+  const value = replyJson(reply);
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}

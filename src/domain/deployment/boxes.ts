@@ -1,0 +1,40 @@
+/** `boxes:`: names of groups of nodes. */
+
+import { suggestion } from '../../util/parsing/nearest.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { entriesOf, itemsOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { Deployment } from './deployment.ts';
+
+/** The nodes of a list, or the one of a text. */
+export function readNodes(node: YamlNode, names: readonly string[], problems: Problems): readonly string[] {
+  return itemsOf(node).flatMap((item) => {
+    const text = item.kind === 'scalar' ? item.text : '';
+    if (names.includes(text)) return [text];
+    addError(problems, item.at, `there is no node ${text}`, {
+      found: text,
+      expected: 'a Redis node or a sentinel',
+      hint: suggestion(text, names),
+    });
+    return [];
+  });
+}
+
+export function reportTaken(entry: YamlEntry, name: string, problems: Problems): void {
+  addError(problems, entry.keyAt, `the name ${name} is taken`, {
+    found: name,
+    expected: 'a name of its own for every node and box',
+  });
+}
+
+export function readBoxes(
+  node: YamlNode | undefined,
+  names: readonly string[],
+  problems: Problems,
+): Deployment['boxes'] {
+  const boxes = new Map<string, readonly string[]>();
+  for (const [name, entry] of entriesOf(node)) {
+    if (names.includes(name)) reportTaken(entry, name, problems);
+    boxes.set(name, readNodes(entry.value, names, problems));
+  }
+  return boxes;
+}

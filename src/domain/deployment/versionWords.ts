@@ -1,0 +1,232 @@
+/** Which words of configurations and users a server of some version knows, and who brought them. */
+import type { ServerVersion } from './serverVersion.ts';
+import { FROM_THE_START, has, isFrom, SIMULATED, type Since } from './versions.ts';
+
+interface Row extends Since {
+  /** The first Redis that has them no more. */
+  readonly until?: string;
+  readonly words: string;
+}
+
+/** Directives of redis.conf by the versions that brought them; older ones are not here. */
+const DIRECTIVES: readonly Row[] = [
+  {
+    redis: '4.0',
+    valkey: FROM_THE_START,
+    words: `active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes active-defrag-threshold-lower
+      active-defrag-threshold-upper activedefrag always-show-logo aof-use-rdb-preamble client-query-buffer-limit
+      cluster-announce-bus-port cluster-announce-ip cluster-announce-port cluster-slave-no-failover lazyfree-lazy-eviction
+      lazyfree-lazy-expire lazyfree-lazy-server-del lfu-decay-time lfu-log-factor loadmodule proto-max-bulk-len
+      slave-lazy-flush`,
+  },
+  {
+    redis: '5.0',
+    valkey: FROM_THE_START,
+    words: `active-defrag-max-scan-fields cluster-replica-no-failover cluster-replica-validity-factor dynamic-hz
+      ignore-warnings min-replicas-max-lag min-replicas-to-write rdb-save-incremental-fsync repl-ping-replica-period
+      replica-announce-ip replica-announce-port replica-ignore-maxmemory replica-lazy-flush replica-priority
+      replica-read-only replica-serve-stale-data replicaof slave-ignore-maxmemory stream-node-max-bytes
+      stream-node-max-entries`,
+  },
+  {
+    redis: '6.0',
+    valkey: FROM_THE_START,
+    words: `aclfile acllog-max-len active-expire-effort aof_rewrite_cpulist bgsave_cpulist bio_cpulist
+      cluster-allow-reads-when-down io-threads io-threads-do-reads jemalloc-bg-thread key-load-delay
+      lazyfree-lazy-user-del masteruser oom-score-adj oom-score-adj-values rdb-del-sync-files rdb-key-save-delay
+      repl-diskless-load server_cpulist tls-auth-clients tls-ca-cert-dir tls-ca-cert-file tls-cert-file tls-ciphers
+      tls-ciphersuites tls-cluster tls-dh-params-file tls-key-file tls-port tls-prefer-server-ciphers tls-protocols
+      tls-replication tls-session-cache-size tls-session-cache-timeout tls-session-caching tracking-table-max-keys user`,
+  },
+  {
+    redis: '6.2',
+    valkey: FROM_THE_START,
+    words: `acl-pubsub-default cluster-allow-replica-migration cluster-announce-tls-port crash-log-enabled
+      crash-memcheck-enabled disable-thp lazyfree-lazy-user-flush maxmemory-eviction-tenacity proc-title-template
+      replica-announced sanitize-dump-payload set-proc-title tls-client-cert-file tls-client-key-file
+      tls-client-key-file-pass tls-key-file-pass use-exit-on-panic`,
+  },
+  {
+    redis: '7.0',
+    valkey: FROM_THE_START,
+    words: `aof-disable-auto-gc aof-timestamp-enabled appenddirname bind-source-addr busy-reply-threshold
+      cluster-allow-pubsubshard-when-down cluster-announce-hostname cluster-link-sendbuf-limit cluster-port
+      cluster-preferred-endpoint-type enable-debug-command enable-module-command enable-protected-configs
+      hash-max-listpack-entries hash-max-listpack-value latency-tracking latency-tracking-info-percentiles
+      list-max-listpack-size loading-process-events-interval-bytes maxmemory-clients propagation-error-behavior
+      repl-diskless-sync-max-replicas replica-ignore-disk-write-errors shutdown-on-sigint shutdown-on-sigterm
+      shutdown-timeout socket-mark-id watchdog-period zset-max-listpack-entries zset-max-listpack-value`,
+  },
+  {
+    redis: '7.2',
+    valkey: FROM_THE_START,
+    words: `cluster-announce-human-nodename cluster-ping-interval locale-collate set-max-listpack-entries
+      set-max-listpack-value`,
+  },
+  {
+    redis: '7.4',
+    valkey: '8.0',
+    words: `aof-rewrite-cpulist bgsave-cpulist bio-cpulist hide-user-data-from-log max-new-connections-per-cycle
+      max-new-tls-connections-per-cycle server-cpulist`,
+  },
+  { redis: '8.0', valkey: '', words: 'cluster-compatibility-sample-ratio replica-full-sync-buffer-limit' },
+  { redis: '8.2', valkey: '8.0', words: 'cluster-slot-stats-enabled' },
+  { redis: '8.2', valkey: '', words: 'vset-force-single-threaded-execution' },
+  {
+    redis: '8.4',
+    valkey: '',
+    words: `aof-load-corrupt-tail-max-size cluster-slot-migration-handoff-max-lag-bytes
+      cluster-slot-migration-write-pause-timeout lookahead`,
+  },
+  { redis: '8.6', valkey: '', words: 'key-memory-histograms stream-idmp-duration stream-idmp-maxsize' },
+  { redis: '8.6', valkey: '9.0', words: 'tls-auth-clients-user' },
+  {
+    redis: '8.8',
+    valkey: '',
+    words:
+      'array-slice-size array-sparse-kmax array-sparse-kmin slowlog-entry-max-argc slowlog-entry-max-string-len',
+  },
+  { redis: '6.0', valkey: '', until: '7.0', words: 'gopher-enabled' },
+  {
+    redis: '',
+    valkey: '8.0',
+    words: `availability-zone cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-blacklist-ttl debug-context
+      dual-channel-replication-enabled enable-debug-assert events-per-io-thread extended-redis-compatibility
+      prefetch-batch-max-size primaryauth primaryuser unixsocketgroup`,
+  },
+  {
+    redis: '',
+    valkey: '8.1',
+    words: `active-defrag-cycle-us cluster-manual-failover-timeout commandlog-execution-slower-than
+      commandlog-large-reply-max-len commandlog-large-request-max-len commandlog-reply-larger-than
+      commandlog-request-larger-than commandlog-slow-execution-max-len import-mode log-format log-timestamp-format
+      rdb-version-check rdma-bind rdma-completion-vector rdma-port rdma-rx-size`,
+  },
+  {
+    redis: '',
+    valkey: '9.0',
+    words: `cluster-announce-client-port cluster-announce-client-tls-port cluster-databases
+      cluster-slot-migration-log-max-len hash-seed mptcp repl-mptcp slot-migration-max-failover-repl-bytes`,
+  },
+  { redis: '', valkey: '9.1', words: 'cluster-config-save-behavior tls-auto-reload-interval' },
+];
+
+/** The same of what follows `sentinel`. */
+const SENTINEL_DIRECTIVES: readonly Row[] = [
+  { redis: '4.0', valkey: FROM_THE_START, words: 'deny-scripts-reconfig' },
+  { redis: '5.0', valkey: FROM_THE_START, words: 'known-replica rename-command' },
+  { redis: '6.0', valkey: FROM_THE_START, words: 'auth-user' },
+  {
+    redis: '6.2',
+    valkey: FROM_THE_START,
+    words: 'announce-hostnames resolve-hostnames sentinel-pass sentinel-user',
+  },
+  { redis: '7.0', valkey: FROM_THE_START, words: 'master-reboot-down-after-period' },
+  { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
+];
+
+/** Commands that users may be given, by the versions that brought them. */
+const COMMANDS: readonly Row[] = [
+  {
+    redis: '7.2',
+    valkey: FROM_THE_START,
+    words: 'client|no-touch client|setinfo cluster|myshardid waitaof',
+  },
+  {
+    redis: '7.4',
+    valkey: '9.0',
+    words: 'hexpire hexpireat hexpiretime hpersist hpexpire hpexpireat hpexpiretime hpttl httl',
+  },
+  { redis: '8.0', valkey: '9.0', words: 'hgetex hsetex' },
+  {
+    redis: '8.0',
+    valkey: '',
+    words: `vadd vcard vdim vemb vgetattr vinfo vlinks vrandmember vrem vsetattr vsim
+      @search @json @timeseries @bloom @cuckoo @cms @topk @tdigest`,
+  },
+  { redis: '8.0', valkey: '9.1', words: 'hgetdel' },
+  { redis: '8.2', valkey: '8.0', words: 'cluster|slot-stats' },
+  { redis: '8.2', valkey: '', words: 'vismember xackdel xdelex' },
+  { redis: '8.4', valkey: '9.0', words: 'cluster|syncslots' },
+  { redis: '8.4', valkey: '9.1', words: 'msetex' },
+  { redis: '8.4', valkey: '', words: 'cluster|migration delex digest trimslots vrange' },
+  { redis: '8.6', valkey: '', words: 'hotkeys xcfgset xidmprecord' },
+  {
+    redis: '8.8',
+    valkey: '',
+    words: `@array arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
+      arop arring arscan arseek arset increx xnack`,
+  },
+  { redis: '', valkey: '8.0', words: 'client|capa script|show' },
+  { redis: '', valkey: '8.1', words: 'client|import-source commandlog' },
+  {
+    redis: '',
+    valkey: '9.0',
+    words: `cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations cluster|migrateslots delifeq`,
+  },
+  { redis: '', valkey: '9.1', words: 'clusterscan' },
+];
+
+type Table = ReadonlyMap<string, Row>;
+
+function tableOf(rows: readonly Row[]): Table {
+  return new Map(rows.flatMap((row) => row.words.split(/\s+/).map((word) => [word, row] as const)));
+}
+
+const TABLES = {
+  'redis.conf': tableOf(DIRECTIVES),
+  'sentinel.conf': tableOf(SENTINEL_DIRECTIVES),
+  acl: tableOf(COMMANDS),
+};
+
+/** Modules of Redis 8 have directives and commands of their own. */
+const OF_MODULES = /^(search|ts|bf|cf)-|^(ft|json|ts|bf|cf|cms|topk|tdigest)\./;
+
+/** Whether the server knows a word; null: it is as old as Redis, or nobody's. */
+export function knows(
+  server: ServerVersion | undefined,
+  kind: keyof typeof TABLES,
+  word: string,
+): boolean | null {
+  // The subcommands of a new command came with it.
+  const row = TABLES[kind].get(word) ?? TABLES[kind].get(word.split('|')[0]!);
+  if (row !== undefined) return has(server ?? SIMULATED, row) && !(row.until && isFrom(server, row.until));
+  return OF_MODULES.test(word) ? has(server ?? SIMULATED, { redis: '8.0', valkey: '' }) : null;
+}
+
+/** `Redis 6.0`, or `Valkey 8.0`: who has a word that this server does not know. */
+export function broughtBy(kind: keyof typeof TABLES, word: string): string | null {
+  const since = TABLES[kind].get(word);
+  if (since === undefined) return null;
+  return since.redis === '' ? `Valkey ${since.valkey}` : `Redis ${since.redis}`;
+}
+
+/** Values that came after 7.0.15, each with the nearest that it has. */
+const VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: Since])[] = [
+  ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FROM_THE_START }],
+  ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
+  ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
+  ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
+  ['repl-diskless-load', /^flush-before-load$/i, 'disabled', { redis: '', valkey: '8.1' }],
+  ['shutdown-on-sigint', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+  ['shutdown-on-sigterm', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+];
+
+/** What 7.0.15 would be told in place of a value that this server takes. */
+export function usualValue(server: ServerVersion | undefined, directive: string, value: string): string {
+  return VALUES.filter(([name, , , since]) => name === directive && has(server ?? SIMULATED, since)).reduce(
+    (text, [, later, nearest]) => text.replace(later, nearest),
+    value,
+  );
+}
+
+/** Valkey's names of old directives. */
+const SAME: Readonly<Record<string, string>> = {
+  primaryauth: 'masterauth',
+  primaryuser: 'masteruser',
+  'primary-reboot-down-after-period': 'master-reboot-down-after-period',
+};
+
+export function usualName(word: string): string {
+  return SAME[word] ?? word;
+}

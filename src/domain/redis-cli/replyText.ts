@@ -1,0 +1,166 @@
+/** Replies as redis-cli 7.0.15 prints them. */
+import type { Message, Reply } from '../../../models/commands.ts';
+import { helloText } from '../../../models/commands.ts';
+import { renderInfo } from '../../../models/redis/index.ts';
+import { quotedText } from '../../util/text/quotedWords.ts';
+import type { Format } from './cliOptions.ts';
+
+/** What RESP carries. */
+type Resp =
+  | { readonly kind: 'status' | 'error' | 'text'; readonly text: string }
+  | { readonly kind: 'integer'; readonly value: number }
+  | { readonly kind: 'nil' }
+  | { readonly kind: 'array'; readonly items: readonly Resp[] };
+
+const text = (value: string): Resp => ({ kind: 'text', text: value });
+
+function ofReply(reply: Reply): Resp {
+  switch (reply.kind) {
+    case 'status':
+    case 'error':
+    case 'integer':
+      return reply;
+    case 'bulk':
+      return reply.text === null ? { kind: 'nil' } : text(reply.text);
+    case 'array':
+      return reply.items === null ? { kind: 'nil' } : { kind: 'array', items: reply.items.map(ofReply) };
+    case 'map':
+      return { kind: 'array', items: reply.fields.map((field) => text(String(field))) };
+    case 'info':
+      return text(renderInfo(reply.info, reply.sections));
+    case 'fullresync':
+      return { kind: 'status', text: `FULLRESYNC ${reply.replId} ${reply.offset}` };
+    case 'continue':
+      return { kind: 'status', text: `CONTINUE ${reply.replId}` };
+  }
+}
+
+function respOf(message: Message): Resp {
+  switch (message.kind) {
+    case 'subscribed':
+      return {
+        kind: 'array',
+        items: [text('subscribe'), text(message.channel), { kind: 'integer', value: message.count }],
+      };
+    case 'message': {
+      const { channel, payload, pattern } = message;
+      const words = pattern === undefined ? ['message', channel] : ['pmessage', pattern, channel];
+      const said = typeof payload === 'string' ? payload : helloText(payload);
+      return { kind: 'array', items: [...words, said].map(text) };
+    }
+    default:
+      return ofReply(message as Reply);
+  }
+}
+
+/** Commands whose replies are text for people: printed as it is, in every format. */
+const VERBATIM =
+  /^(info|lolwut|debug htstats|debug htstats-key|memory (malloc-stats|doctor)|cluster (nodes|info)|client (list|info)|latency (graph|doctor))$/i;
+
+/** Commands whose replies are maps where the protocol has them, which `--json` asks for. */
+const MAPS =
+  /^(config get|hgetall|memory stats|sentinel (master|masters|replicas|slaves|sentinels|debug|config))$/i;
+
+const isCalled = (names: RegExp, words: readonly string[]) =>
+  names.test(words[0] ?? '') || names.test(words.slice(0, 2).join(' '));
+
+/** What redis-cli prints for an answer to these words. */
+export function answerText(message: Message, words: readonly string[], format: Format): string {
+  const reply = respOf(message);
+  if (isCalled(VERBATIM, words)) return rawText(reply);
+  switch (format) {
+    case 'standard':
+      return standardText(reply, '');
+    case 'raw':
+      return `${rawText(reply)}\n`;
+    case 'csv':
+      return `${csvText(reply)}\n`;
+    case 'json':
+      return `${jsonText(reply, isCalled(MAPS, words))}\n`;
+  }
+}
+
+function standardText(reply: Resp, indent: string): string {
+  switch (reply.kind) {
+    case 'status':
+      return `${reply.text}\n`;
+    case 'error':
+      return `(error) ${reply.text}\n`;
+    case 'text':
+      return `${quotedText(reply.text)}\n`;
+    case 'integer':
+      return `(integer) ${reply.value}\n`;
+    case 'nil':
+      return '(nil)\n';
+    case 'array': {
+      const { items } = reply;
+      if (items.length === 0) return '(empty array)\n';
+      const digits = String(items.length).length;
+      const deeper = `${indent}${' '.repeat(digits + 2)}`;
+      return items
+        .map((item, index) => {
+          const number = `${String(index + 1).padStart(digits)}) `;
+          return `${index === 0 ? '' : indent}${number}${standardText(item, deeper)}`;
+        })
+        .join('');
+    }
+  }
+}
+
+function rawText(reply: Resp): string {
+  switch (reply.kind) {
+    case 'error':
+      return `${reply.text}\n`;
+    case 'status':
+    case 'text':
+      return reply.text;
+    case 'integer':
+      return String(reply.value);
+    case 'nil':
+      return '';
+    case 'array':
+      return reply.items.map(rawText).join('\n');
+  }
+}
+
+function csvText(reply: Resp): string {
+  switch (reply.kind) {
+    case 'error':
+      return `ERROR,${quotedText(reply.text)}`;
+    case 'status':
+    case 'text':
+      return quotedText(reply.text);
+    case 'integer':
+      return String(reply.value);
+    case 'nil':
+      return 'NULL';
+    case 'array':
+      return reply.items.map(csvText).join(',');
+  }
+}
+
+function jsonText(reply: Resp, isMap: boolean): string {
+  switch (reply.kind) {
+    case 'error':
+      return `error:${JSON.stringify(reply.text)}`;
+    case 'status':
+    case 'text':
+      return JSON.stringify(reply.text);
+    case 'integer':
+      return String(reply.value);
+    case 'nil':
+      return 'null';
+    case 'array': {
+      const { items } = reply;
+      // A list of maps: each of them is one.
+      if (!isMap || items[0]?.kind === 'array') {
+        return `[${items.map((item) => jsonText(item, isMap)).join(',')}]`;
+      }
+      const pairs: string[] = [];
+      for (let at = 0; at + 1 < items.length; at += 2) {
+        pairs.push(`${jsonText(items[at]!, false)}:${jsonText(items[at + 1]!, false)}`);
+      }
+      return `{${pairs.join(',')}}`;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+/** Clients of a scenario file → {@link ClientPlan}. */
+import { suggestion } from '../../util/parsing/nearest.ts';
+import { addError } from '../../util/parsing/problems.ts';
+import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { durationUs } from './conditions.ts';
+import { DEFAULT_CLIENT } from './defaults.ts';
+import { readLibrary } from './libraries.ts';
+import type { ClientPlan } from './scenario.ts';
+import { type Names, readNode } from './targets.ts';
+import { readTask } from './tasks.ts';
+
+type Discover = ClientPlan['discover'];
+
+function readDiscover(node: YamlNode, names: Names, direct: boolean): Discover {
+  const discover = child(node, 'discover');
+  if (discover === undefined) return direct ? null : 'sentinel';
+  if (direct) {
+    addError(names.problems, discover.at, 'a client either discovers or connects, not both', {
+      expected: 'discover or connect',
+    });
+  }
+  if (discover.kind === 'scalar') return 'sentinel';
+  return itemsOf(discover)
+    .map((item) => readNode(item, names, 'sentinel'))
+    .filter((name) => name !== null);
+}
+
+function nodeOrNull(node: YamlNode | undefined, names: Names, kind: 'redis' | 'any'): string | null {
+  return node === undefined ? null : readNode(node, names, kind);
+}
+
+function readMaster(node: YamlNode | undefined, { deployment, problems }: Names): Pick<ClientPlan, 'master'> {
+  if (node?.kind !== 'scalar') return {};
+  const known = new Set(deployment.sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name)));
+  if (!known.has(node.text)) {
+    const hint = suggestion(node.text, [...known]);
+    addError(problems, node.at, `no Sentinel monitors ${node.text}`, {
+      found: node.text,
+      expected: [...known].join(', '),
+      hint,
+    });
+  }
+  return { master: node.text };
+}
+
+function readClient(node: YamlNode, names: Names): ClientPlan {
+  const connect = child(node, 'connect');
+  const timeout = child(node, 'timeout');
+  const connections = childText(node, 'connections');
+  return {
+    ...readMaster(child(node, 'master'), names),
+    name: childText(node, 'name')!,
+    at: nodeOrNull(child(node, 'at'), names, 'any'),
+    discover: readDiscover(node, names, connect !== undefined),
+    connect: nodeOrNull(connect, names, 'redis'),
+    rediscover: childText(node, 'rediscover') === 'always' ? 'always' : 'on-error',
+    writeUs: durationUs(child(node, 'write')),
+    readsUs: durationUs(child(node, 'reads')),
+    timeoutUs: timeout === undefined ? DEFAULT_CLIENT.timeoutUs : durationUs(timeout),
+    subscribe: childText(node, 'subscribe') === 'true',
+    user: childText(node, 'user') ?? null,
+    password: childText(node, 'password') ?? null,
+    fromUs: durationUs(child(node, 'from')) ?? DEFAULT_CLIENT.fromUs,
+    ...(connections === undefined ? {} : { connections: Number(connections) }),
+    ...readTask(node, names.problems),
+    ...readLibrary(node, names.problems),
+  };
+}
+
+/** The names of the clients; one that is taken is reported. */
+export function readClientNames(
+  node: YamlNode | undefined,
+  names: Omit<Names, 'clients'>,
+): readonly string[] {
+  const taken = new Set([
+    ...names.deployment.redis.map(({ name }) => name),
+    ...names.deployment.sentinels.map(({ name }) => name),
+    ...names.deployment.boxes.keys(),
+  ]);
+  return itemsOf(node).map((client) => {
+    const name = child(client, 'name')!;
+    const text = childText(client, 'name')!;
+    if (taken.has(text)) {
+      addError(names.problems, name.at, `the name ${text} is taken`, {
+        found: text,
+        expected: 'a name that no node, box or other client has',
+      });
+    }
+    taken.add(text);
+    return text;
+  });
+}
+
+function checkPeriods(node: YamlNode, names: Names): void {
+  for (const key of ['write', 'reads']) {
+    const period = child(node, key);
+    if (period === undefined || durationUs(period) !== 0) continue;
+    addError(names.problems, period.at, `${key} every 0 seconds never ends`, {
+      found: childText(node, key)!,
+      expected: 'a duration above zero',
+    });
+  }
+}
+
+/** The list under `clients`. */
+export function readClients(node: YamlNode | undefined, names: Names): readonly ClientPlan[] {
+  return itemsOf(node).map((client) => {
+    checkPeriods(client, names);
+    return readClient(client, names);
+  });
+}

@@ -1,0 +1,68 @@
+/** Conditions of the network: read from a scenario file, and written back. */
+import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { durationText, parseDuration } from '../../util/text/durations.ts';
+import { type Names, readGroups } from './targets.ts';
+
+/** Conditions of the network between two groups of nodes, per direction. Times in microseconds. */
+export interface LinkConditions {
+  readonly latencyUs?: number;
+  readonly jitterUs?: number;
+  /** Segments lost, per million. */
+  readonly lossPerMillion?: number;
+}
+
+/** `between: [[..], [..]]` overrides the conditions of those pairs, in both directions. */
+export interface NetworkOverride extends LinkConditions {
+  readonly between: readonly [readonly string[], readonly string[]];
+}
+
+export interface NetworkPlan extends LinkConditions {
+  readonly overrides: readonly NetworkOverride[];
+}
+
+/** The text of a duration that the schema has already checked, in microseconds. */
+export function durationUs(node: YamlNode | undefined): number | null {
+  return node?.kind === 'scalar' ? parseDuration(node.text) : null;
+}
+
+function lossPerMillion(text: string): number {
+  const part = text.endsWith('%') ? Number(text.slice(0, -1)) / 100 : Number(text);
+  return Math.round(part * 1_000_000);
+}
+
+/** Only what is written is set. */
+export function readConditions(node: YamlNode): LinkConditions {
+  const latencyUs = durationUs(child(node, 'latency'));
+  const jitterUs = durationUs(child(node, 'jitter'));
+  const loss = child(node, 'loss');
+  return {
+    ...(latencyUs === null ? {} : { latencyUs }),
+    ...(jitterUs === null ? {} : { jitterUs }),
+    ...(loss?.kind === 'scalar' ? { lossPerMillion: lossPerMillion(loss.text) } : {}),
+  };
+}
+
+function readOverride(node: YamlNode, names: Names): NetworkOverride {
+  const between = readGroups(child(node, 'between')!, names, 'nodes');
+  return { between, ...readConditions(node) };
+}
+
+/** The scenario's `network`; pairs that overlap are in file order, later ones win. */
+export function readNetwork(node: YamlNode | undefined, names: Names): NetworkPlan {
+  if (node === undefined) return { overrides: [] };
+  const pairs = [...itemsOf(child(node, 'pairs')), ...itemsOf(child(node, 'overrides'))];
+  return { ...readConditions(node), overrides: pairs.map((pair) => readOverride(pair, names)) };
+}
+
+/** Network conditions as they stand in a scenario file. */
+export function conditionsValue({
+  latencyUs,
+  jitterUs,
+  lossPerMillion: loss,
+}: LinkConditions): Record<string, unknown> {
+  return {
+    ...(latencyUs === undefined ? {} : { latency: durationText(latencyUs) }),
+    ...(jitterUs === undefined ? {} : { jitter: durationText(jitterUs) }),
+    ...(loss === undefined ? {} : { loss: loss / 1_000_000 }),
+  };
+}

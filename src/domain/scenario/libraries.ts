@@ -1,0 +1,89 @@
+/** The client library that a client of a scenario file writes through, with its options. */
+import type { Shares } from '../../../models/client/libraries/application.ts';
+import { findLibrary, LIBRARY_NAMES } from '../../../models/client/libraries/index.ts';
+import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
+import { suggestion } from '../../util/parsing/nearest.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { child, entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { ClientPlan, LibraryPlan } from './scenario.ts';
+
+/** What the plain client has and a library does not, as it decides that itself. */
+const NOT_WITH_A_LIBRARY = ['connect', 'rediscover', 'timeout', 'subscribe'];
+
+function textOf(node: YamlNode): string {
+  return node.kind === 'scalar' ? node.text : JSON.stringify(toPlain(node));
+}
+
+function checkOptions(node: YamlNode, table: OptionTable, problems: Problems): void {
+  if (node.kind !== 'mapping') {
+    const expected = Object.keys(table).join(', ');
+    addError(problems, node.at, 'these options are a group', { found: textOf(node), expected });
+    return;
+  }
+  for (const [name, { keyAt, value }] of entriesOf(node)) {
+    const entry = table[name];
+    if (entry === undefined) {
+      const known = Object.keys(table);
+      addError(problems, keyAt, `the library has no option ${name} here, or it is not modelled`, {
+        found: name,
+        expected: known.join(', '),
+        hint: suggestion(name, known),
+      });
+    } else if (!isOption(entry)) {
+      checkOptions(value, entry, problems);
+    } else if (entry.read(toPlain(value)) === null) {
+      const { expected } = entry;
+      addError(problems, value.at, `${name} cannot be this`, { found: textOf(value), expected });
+    }
+  }
+}
+
+function checkOthers(node: YamlNode, problems: Problems): void {
+  for (const name of NOT_WITH_A_LIBRARY) {
+    const other = child(node, name);
+    if (other === undefined) continue;
+    addError(problems, other.at, `a client with a library has no ${name}: the library decides`, {
+      found: name,
+      expected: 'the options of the library',
+    });
+  }
+}
+
+/** `30%` or `0%..60%`, which the schema has already checked. */
+function sharesOf(text: string): Shares {
+  const shares = text.split('..').map((percent) => Number.parseInt(percent, 10) / 100);
+  return { least: Math.min(...shares), most: Math.max(...shares) };
+}
+
+/** As a file has it. */
+export function busyValue({ busy }: Pick<ClientPlan, 'busy'>): string | undefined {
+  if (busy === undefined) return undefined;
+  return [...new Set([busy.least, busy.most])].map((share) => `${Math.round(share * 100)}%`).join('..');
+}
+
+/** Nothing for the plain client. */
+export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan, 'library' | 'busy'> {
+  const like = child(node, 'like');
+  const options = child(node, 'options');
+  const busy = child(node, 'busy');
+  if (like?.kind !== 'scalar') {
+    const way = { expected: 'like: ioredis' };
+    if (options !== undefined) addError(problems, options.at, 'options belong to a client library', way);
+    if (busy !== undefined) addError(problems, busy.at, 'busy is simulated for client libraries only', way);
+    return {};
+  }
+  const known = findLibrary(like.text);
+  if (known === null) {
+    addError(problems, like.at, `the client library ${like.text} is not modelled`, {
+      found: like.text,
+      expected: LIBRARY_NAMES.join(', '),
+      hint: suggestion(like.text, LIBRARY_NAMES),
+    });
+    return {};
+  }
+  checkOthers(node, problems);
+  if (options !== undefined) checkOptions(options, known.options, problems);
+  const written = (options === undefined ? {} : toPlain(options)) as LibraryPlan['options'];
+  const library = { like: like.text, options: written };
+  return busy?.kind === 'scalar' ? { library, busy: sharesOf(busy.text) } : { library };
+}

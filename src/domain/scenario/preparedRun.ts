@@ -1,0 +1,11 @@
+import type { Reading } from '../deployment/reading.ts';
+import type { Scenario } from './scenario.ts';
+
+export interface PreparedRun {
+  readonly scenario: Scenario;
+  /** A deployment alone: the built-in failover test is played and judged step by step. */
+  readonly isDeployment: boolean;
+  readonly path: string;
+  /** What was said beside the path. */
+  readonly reading?: Reading;
+}

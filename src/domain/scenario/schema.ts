@@ -1,0 +1,272 @@
+/** The shape of a scenario file. The JSON schema for editors is made from it, and files are checked against it. */
+import * as z from 'zod';
+import { lazy } from '../../util/memoize.ts';
+import {
+  busy,
+  conditions,
+  count,
+  duration,
+  durationRange,
+  explain,
+  groups,
+  name,
+  signedDuration,
+} from './shapes.ts';
+import { verbSchemas } from './written.ts';
+
+const override = lazy(() => z.strictObject({ between: groups, ...conditions }));
+
+const networkSchema = lazy(() =>
+  z.strictObject({
+    ...conditions,
+    pairs: z.array(override()).optional(),
+    overrides: z.array(override()).optional(),
+  }),
+);
+
+const countBounds = lazy(() => ({ atMost: count.optional(), atLeast: count.optional() }));
+const timeBounds = lazy(() => ({ atMost: duration.optional(), atLeast: duration.optional() }));
+/** Which client is meant; all of them when it is left out. */
+const ofClient = lazy(() => ({ client: z.string().min(1).optional() }));
+
+/** The first event with this name, on this node or role, whose message begins with this text. */
+const moment = lazy(() =>
+  z
+    .union(
+      [
+        z.string().min(1),
+        z.strictObject({
+          event: z.string().min(1),
+          node: z.string().min(1).optional(),
+          message: z.string().min(1).optional(),
+        }),
+      ],
+      { error: 'an event name, or { event, node, message } is expected' },
+    )
+    .meta({
+      id: 'moment',
+      description: 'an event; its node may be @leader or @voters, the Sentinels of the first failover',
+    }),
+);
+
+/** Expectation → its shape. */
+export const expectationSchemas = lazy(
+  () =>
+    ({
+      failover: z.strictObject({
+        failover: z.union(
+          [z.boolean(), z.strictObject({ within: duration.optional(), happens: z.boolean().optional() })],
+          { error: '{ within: 10s }, true or false is expected' },
+        ),
+      }),
+      failovers: z.strictObject({ failovers: z.strictObject(countBounds()) }),
+      lostWrites: z.strictObject({ lostWrites: z.strictObject({ ...countBounds(), ...ofClient() }) }),
+      downtime: z.strictObject({ downtime: z.strictObject({ ...timeBounds(), ...ofClient() }) }),
+      refused: z.strictObject({
+        refused: z.strictObject({ kind: z.string().min(1), ...timeBounds(), ...ofClient() }),
+      }),
+      keys: z.strictObject({ keys: z.strictObject({ node: z.string().min(1), ...countBounds() }) }),
+      master: z.strictObject({ master: z.string({ error: 'the name of a node is expected' }).min(1) }),
+      event: z.strictObject({
+        event: z.union(
+          [
+            z.string().min(1),
+            z.strictObject({
+              name: z.string().min(1),
+              node: z.string().min(1).optional(),
+              message: z.string().min(1).optional(),
+              happens: z.boolean().optional(),
+            }),
+          ],
+          { error: 'an event name, or { name, node, message, happens } is expected' },
+        ),
+      }),
+      elapsed: z.strictObject({ elapsed: z.strictObject({ from: moment(), to: moment(), ...timeBounds() }) }),
+    }) as const,
+);
+
+export type ExpectationName = keyof ReturnType<typeof expectationSchemas>;
+
+const clientSchema = lazy(() =>
+  z.strictObject({
+    name,
+    at: z.string().min(1).optional(),
+    discover: z
+      .union([z.literal('sentinel'), z.array(z.string().min(1)).min(1)], {
+        error: 'the word sentinel or a list of sentinels is expected',
+      })
+      .optional(),
+    master: z.string().min(1).optional(),
+    connect: z.string({ error: 'the name of a node is expected' }).min(1).optional(),
+    rediscover: z.enum(['on-error', 'always']).optional(),
+    write: duration.optional(),
+    reads: duration.optional(),
+    connections: z
+      .int({ error: 'a number of connections from 1 to 100 is expected' })
+      .min(1)
+      .max(100)
+      .optional()
+      .meta({ description: 'so many do the same side by side, each over a connection of its own' }),
+    rpush: z
+      .string()
+      .min(1)
+      .optional()
+      .meta({ description: 'its writes are jobs for this queue, which it is told of with RPUSH' }),
+    blpop: z
+      .union(
+        [z.string().min(1), z.strictObject({ queue: z.string().min(1), timeout: duration.optional() })],
+        { error: 'the name of a queue, or { queue, timeout } is expected' },
+      )
+      .optional()
+      .meta({ description: 'it waits for jobs in this queue with BLPOP; for ever without a time-out' }),
+    publish: z.string().min(1).optional().meta({ description: 'its writes are messages on this channel' }),
+    listen: z.string().min(1).optional().meta({ description: 'it subscribes to this channel' }),
+    timeout: z.union([z.literal('none'), duration], { error: explain(false) }).optional(),
+    subscribe: z.boolean().optional(),
+    user: z.string().optional(),
+    password: z.union([z.string(), z.number()]).optional(),
+    from: signedDuration.optional(),
+    like: z
+      .string({ error: 'the name of a client library is expected' })
+      .min(1)
+      .optional()
+      .meta({ description: 'the client library whose behaviour it has, such as ioredis, or ioredis@5' }),
+    options: z
+      .record(z.string(), z.unknown(), { error: 'options of the client library are expected' })
+      .optional()
+      .meta({ description: 'the options of that library, by their own names' }),
+    busy: busy.optional(),
+  }),
+);
+
+const confLines = lazy(() =>
+  z
+    .union([z.null(), z.array(z.union([z.string(), z.array(z.string())]))], {
+      error: 'a list of configuration lines is expected',
+    })
+    .meta({ id: 'lines', description: 'lines of redis.conf or sentinel.conf' }),
+);
+
+const groupsOf = (what: string) =>
+  z.record(name, z.union([z.string().min(1), z.array(z.string().min(1))]), {
+    error: `${what} names with lists of nodes are expected`,
+  });
+
+const PLACE = 'places such as "192.168.1.5:6380", each with a node, are expected';
+
+const wiringSchema = lazy(() =>
+  z
+    .strictObject({
+      machines: groupsOf('machine').optional(),
+      published: z
+        .record(z.string().regex(/^.+:\d{1,5}$/, { error: PLACE }), z.string().min(1), { error: PLACE })
+        .optional(),
+      gateway: z.string().optional(),
+      networks: groupsOf('network').optional(),
+      aliases: z
+        .record(z.string(), z.string().min(1), { error: 'host names, each with a node, are expected' })
+        .optional(),
+      addresses: z.record(name, z.string(), { error: 'nodes with their addresses are expected' }).optional(),
+    })
+    .meta({
+      description:
+        'where the network is more than one flat net: nodes that share a machine, ports that the host publishes for nodes, and who is on which network',
+    }),
+);
+
+const containerSchema = lazy(() =>
+  z.strictObject({
+    nodes: z.union([z.string().min(1), z.array(z.string().min(1))], { error: 'names of nodes are expected' }),
+    image: z
+      .string()
+      .regex(/^(redis|valkey)(:\d+(\.\d+)*)?$/, {
+        error: 'redis or valkey with a version is expected, such as "redis:7.2"',
+      })
+      .optional(),
+    configFile: z
+      .enum(['writable', 'not-replaceable', 'read-only', 'none'])
+      .optional()
+      .meta({ description: 'how the process can rewrite its configuration file; none: it has none' }),
+    stopGrace: duration.optional().meta({ description: 'time from SIGTERM to SIGKILL' }),
+    told: z.enum(['once', 'at-each-start', 'by-sentinels']).optional().meta({
+      description:
+        'when a script says replicaof to a server: its own does at each start, or asks the Sentinels, another once',
+    }),
+  }),
+);
+
+const topologySchema = lazy(() =>
+  z.strictObject({
+    redis: z.record(name, confLines(), { error: 'node names with their configuration lines are expected' }),
+    sentinels: z
+      .record(name, confLines(), { error: 'sentinel names with their configuration lines are expected' })
+      .optional(),
+    containers: z
+      .array(containerSchema())
+      .optional()
+      .meta({ description: 'nodes are containers: what runs in them, and how it is stopped' }),
+    keepsNames: z.literal(true).optional().meta({
+      description:
+        'a container that is stopped keeps its name and its address, as pods do, and whoever is on the network of its machine',
+    }),
+    boxes: groupsOf('box').optional(),
+    wiring: wiringSchema().optional(),
+  }),
+);
+
+const texts = lazy(() => z.record(z.string(), z.string().min(1)));
+
+/** As the options of a command: `--file`, `--set`, `--hosts`, `--change`. */
+export const deploymentSchema = lazy(() =>
+  z.strictObject({
+    path: z.string().min(1),
+    file: z.array(z.string().min(1)).optional(),
+    set: texts().optional(),
+    hosts: texts().optional(),
+    change: z
+      .record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()]))
+      .optional()
+      .meta({ description: 'what is to be otherwise than the files say, by the names of directives' }),
+  }),
+);
+
+const head = lazy(() => ({
+  name: z.string().min(1).optional(),
+  about: z.string().optional(),
+  deployment: z
+    .union([z.string().min(1), deploymentSchema()], {
+      error: 'the path of a deployment is expected',
+    })
+    .optional(),
+  topology: topologySchema().optional(),
+  failoverTest: z
+    .boolean()
+    .optional()
+    .meta({ description: 'also the test of a deployment alone: its data, and its eight steps' }),
+  network: networkSchema().optional(),
+  dataset: z.strictObject({ keys: count, valueBytes: count.optional() }).optional(),
+  settle: durationRange.optional(),
+  duration: duration.optional(),
+  clients: z.array(clientSchema(), { error: 'a list of clients is expected' }).optional(),
+}));
+
+/** The file without the entries of its lists of verbs and expectations, which are checked one by one. */
+export const outlineSchema = lazy(() =>
+  z.strictObject({
+    ...head(),
+    timeline: z.array(z.unknown(), { error: 'a list is expected' }).nullish(),
+    expect: z.array(z.unknown(), { error: 'a list is expected' }).nullish(),
+  }),
+);
+
+const anyOf = <T extends z.ZodType>(schemas: Readonly<Record<string, T>>) =>
+  z.union(Object.values(schemas) as unknown as [T, ...T[]]);
+
+/** The whole file: what editors check against. */
+export const scenarioSchema = lazy(() =>
+  z.strictObject({
+    ...head(),
+    timeline: z.array(anyOf<z.ZodType>(verbSchemas())).nullish(),
+    expect: z.array(anyOf<z.ZodType>(expectationSchemas())).nullish(),
+  }),
+);

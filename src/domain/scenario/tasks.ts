@@ -1,0 +1,60 @@
+/** What a client of a scenario file does, beside writing keys of its own: a row for each key of the file. */
+import { type Task, type TaskCommand, wantedBy } from '../../../models/client/tasks.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { durationText } from '../../util/text/durations.ts';
+import { durationUs } from './conditions.ts';
+import type { ClientPlan } from './scenario.ts';
+
+const COMMANDS: Readonly<Record<string, TaskCommand>> = {
+  rpush: 'RPUSH',
+  publish: 'PUBLISH',
+  blpop: 'BLPOP',
+  listen: 'SUBSCRIBE',
+};
+
+function taskOf(command: TaskCommand, value: YamlNode): Task {
+  if (value.kind === 'scalar') return { command, name: value.text, timeoutMs: 0 };
+  const timeoutUs = durationUs(child(value, 'timeout')) ?? 0;
+  return { command, name: childText(value, 'queue')!, timeoutMs: timeoutUs / 1000 };
+}
+
+/** Nothing for a client that writes keys of its own. */
+export function readTask(node: YamlNode, problems: Problems): Pick<ClientPlan, 'task'> {
+  const [key, other] = Object.keys(COMMANDS).filter((name) => child(node, name) !== undefined);
+  if (key === undefined) {
+    checkOneThing(node, ['write', 'reads'], 'like', problems);
+    return {};
+  }
+  if (other !== undefined) {
+    addError(problems, child(node, other)!.at, `a client does one thing: ${key} or ${other}`, {
+      found: other,
+      expected: 'a client of its own for each',
+    });
+  }
+  const value = child(node, key)!;
+  const task = taskOf(COMMANDS[key]!, value);
+  if (wantedBy(task) !== null) checkOneThing(node, [key, 'write', 'reads'], key, problems);
+  else if (child(node, 'write') === undefined) {
+    addError(problems, value.at, `how often does it ${key}?`, { expected: 'write: 100ms beside it' });
+  }
+  return { task };
+}
+
+/** The key of a client's task, with its value as a file has it; nothing for keys of its own. */
+export function taskValue({ task }: Pick<ClientPlan, 'task'>): Readonly<Record<string, unknown>> {
+  const [key] = Object.entries(COMMANDS).find(([, command]) => command === task?.command) ?? [];
+  if (key === undefined || task === undefined) return {};
+  const { name, timeoutMs } = task;
+  return { [key]: timeoutMs === 0 ? name : { queue: name, timeout: durationText(timeoutMs * 1000) } };
+}
+
+/** Where `when` is written, only one of these may be. */
+function checkOneThing(node: YamlNode, keys: readonly string[], when: string, problems: Problems): void {
+  const [first, second] = keys.filter((name) => child(node, name) !== undefined);
+  if (second === undefined || child(node, when) === undefined) return;
+  addError(problems, child(node, second)!.at, `this client does one thing: ${first} or ${second}`, {
+    found: second,
+    expected: 'a client of its own for each',
+  });
+}

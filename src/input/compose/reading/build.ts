@@ -1,0 +1,34 @@
+/** `build:`. */
+import { isAbsolute, join } from 'node:path';
+import { addError } from '../../../util/parsing/problems.ts';
+import { child, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import type { Build } from '../../docker/buildConfig.ts';
+import type { Around } from './around.ts';
+import { readPairs } from './environment.ts';
+import { textOf, textOrNull } from './nodes.ts';
+import { isRemote } from './paths.ts';
+
+export function readBuild(service: YamlMapping, { folder, variables, own }: Around): Build | null {
+  const node = child(service, 'build');
+  if (node?.kind !== 'mapping') return null;
+  const context = textOrNull(child(node, 'context')) ?? folder;
+  if (isRemote(context)) {
+    addError(own, node.at, 'the image is built from what is on another machine', {
+      found: context,
+      expected: 'a folder of this machine',
+    });
+  }
+  const inline = child(node, 'dockerfile_inline');
+  const file = textOf(child(node, 'dockerfile')) || 'Dockerfile';
+  return {
+    at: node.at,
+    context,
+    dockerfile:
+      inline === undefined
+        ? { file: isAbsolute(file) ? file : join(context, file) }
+        : { text: textOf(inline), at: inline.at },
+    args: readPairs(child(node, 'args'), variables),
+    target: textOrNull(child(node, 'target')),
+    contexts: readPairs(child(node, 'additional_contexts'), variables),
+  };
+}

@@ -1,0 +1,43 @@
+/** `healthcheck:` of a service. */
+import { durationMs } from '../../../util/parsing/goDuration.ts';
+import { child, entriesOf, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import { type WrittenCheck, wordsOfTest } from '../../docker/healthCheck.ts';
+import { isTrue, textOf } from './nodes.ts';
+
+const DURATIONS = {
+  intervalMs: 'interval',
+  timeoutMs: 'timeout',
+  startPeriodMs: 'start_period',
+  startIntervalMs: 'start_interval',
+} as const;
+
+export function readHealthCheck(service: YamlMapping): WrittenCheck {
+  const check = child(service, 'healthcheck');
+  if (isTrue(child(check, 'disable'))) return { words: [] };
+  const test = child(check, 'test');
+  const words = test?.kind === 'list' ? itemsOf(test).map(textOf) : ['CMD-SHELL', textOf(test)];
+  const retries = Number(textOf(child(check, 'retries')));
+  const durations = Object.entries(DURATIONS).map(([name, key]) => [
+    name,
+    durationMs(textOf(child(check, key))) ?? 0,
+  ]);
+  return {
+    ...(test === undefined ? {} : { words: wordsOfTest(words) }),
+    ...(Number.isInteger(retries) ? { retries } : {}),
+    ...Object.fromEntries(durations),
+  };
+}
+
+/** Services that have to be so before this one starts. */
+export function neededBefore(
+  service: YamlMapping,
+  condition: 'service_healthy' | 'service_completed_successfully',
+): readonly string[] {
+  return entriesOf(child(service, 'depends_on'))
+    .filter(([, { value }]) => textOf(child(value, 'condition')) === condition)
+    .map(([name]) => name);
+}
+
+export function healthyBefore(service: YamlMapping): readonly string[] {
+  return neededBefore(service, 'service_healthy');
+}

@@ -1,0 +1,74 @@
+/** Several compose files, or a service and the one that it extends, as one. Both are in their long form. */
+import { posix } from 'node:path';
+import type { YamlEntry, YamlMapping, YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { isNull, list, mapping, textOf } from './nodes.ts';
+
+/** What is not joined to what was there, but takes its place. */
+const REPLACED: ReadonlySet<string> = new Set(['command', 'entrypoint', 'test', 'config']);
+
+function fieldsOf(...names: readonly string[]): (item: YamlNode) => string {
+  return (item) =>
+    names
+      .map((name) => textOf(item.kind === 'mapping' ? item.entries.get(name)?.value : undefined))
+      .join('\0');
+}
+
+function targetOf(folder: string): (item: YamlNode) => string {
+  return (item) => fieldsOf('target')(item) || folder + fieldsOf('source')(item);
+}
+
+/** Lists in which a later item takes the place of an earlier one that this says the same of. */
+const IDENTITY: Readonly<Record<string, (item: YamlNode) => string>> = {
+  aliases: textOf,
+  configs: targetOf('/'),
+  env_file: fieldsOf('path'),
+  extra_hosts: textOf,
+  links: textOf,
+  ports: fieldsOf('host_ip', 'published', 'target', 'protocol'),
+  profiles: textOf,
+  secrets: targetOf('/run/secrets/'),
+  tmpfs: textOf,
+  volumes: (item) => posix.join(fieldsOf('target')(item), '.'),
+};
+
+function mergeLists(items: readonly YamlNode[], key: string): readonly YamlNode[] {
+  if (!Object.hasOwn(IDENTITY, key)) return items;
+  return [...new Map(items.map((item) => [IDENTITY[key]!(item), item])).values()];
+}
+
+/** Names and values, where a name alone is a value too: it asks for that of the project. */
+const PAIRS: ReadonlySet<string> = new Set(['args', 'environment']);
+
+function mergeMappings(before: YamlNode | undefined, value: YamlMapping, key: string): YamlMapping {
+  if (before?.kind !== 'mapping') return merge(mapping({}, value.at), value);
+  const merged = merge(before, value);
+  if (!PAIRS.has(key)) return merged;
+  const alone = [...value.entries].filter(([, entry]) => isNull(entry.value) && entry.tag === undefined);
+  return { ...merged, entries: new Map([...merged.entries, ...alone]) };
+}
+
+function mergeValues(before: YamlNode | undefined, value: YamlNode, key: string): YamlNode {
+  if (value.kind === 'mapping') return mergeMappings(before, value, key);
+  if (before === undefined || REPLACED.has(key)) {
+    return value.kind === 'list' ? list(mergeLists(value.items, key), value.at) : value;
+  }
+  if (isNull(value)) return before;
+  if (value.kind !== 'list' || before.kind !== 'list') return value;
+  return list(mergeLists([...before.items, ...value.items], key), before.at);
+}
+
+function mergeEntries(before: YamlEntry | undefined, own: YamlEntry, key: string): YamlEntry {
+  const { tag, ...entry } = own;
+  const value = mergeValues(tag === '!override' ? undefined : before?.value, entry.value, key);
+  return { keyAt: before?.keyAt ?? entry.keyAt, value };
+}
+
+/** `own` over `base`. */
+export function merge(base: YamlMapping, own: YamlMapping): YamlMapping {
+  const entries = new Map(base.entries);
+  for (const [key, entry] of own.entries) {
+    if (entry.tag === '!reset') entries.delete(key);
+    else entries.set(key, mergeEntries(entries.get(key), entry, key));
+  }
+  return { ...base, entries };
+}

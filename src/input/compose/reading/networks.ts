@@ -1,0 +1,158 @@
+/** Networks, and how the containers of a service are reached. */
+import { addError } from '../../../util/parsing/problems.ts';
+import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { Attachment, ComposeNetwork, PublishedPort } from '../project.ts';
+import { type Around, PORTS_MAX } from './around.ts';
+import { isTrue, textOf, textOrNull } from './nodes.ts';
+import { ipamOf, isInside } from './subnets.ts';
+
+const DEFAULT = 'default';
+
+function nameOf(key: string, node: YamlNode | undefined): string {
+  const external = child(node, 'external');
+  return (
+    textOrNull(child(node, 'name')) ?? textOrNull(child(external, 'name')) ?? (isTrue(external) ? key : '')
+  );
+}
+
+function isOfMachines(network: YamlNode | undefined): boolean {
+  return /^(?:macvlan|ipvlan)$/.test(textOf(child(network, 'driver')));
+}
+
+export function readNetwork(key: string, model: YamlMapping): ComposeNetwork {
+  const node = child(child(model, 'networks'), key);
+  const ipam = ipamOf(node);
+  const driver = textOf(child(node, 'driver'));
+  return {
+    name: key,
+    subnet: textOrNull(child(ipam, 'subnet')),
+    gateway: textOrNull(child(ipam, 'gateway')),
+    range: textOrNull(child(ipam, 'ip_range')),
+    isExternal: child(node, 'external') !== undefined && textOf(child(node, 'external')) !== 'false',
+    isHost: driver === 'host' || nameOf(key, node) === 'host',
+    isOfMachines: isOfMachines(node),
+    isOverlay: driver === 'overlay',
+  };
+}
+
+/** Docker gives no container an address that its network does not have. */
+function checkAddress(node: YamlNode | undefined, name: string, { model, own }: Around): void {
+  const address = textOf(node);
+  const network = child(child(model, 'networks'), name);
+  if (address === '' || child(network, 'external') !== undefined) return;
+  const { subnet } = readNetwork(name, model);
+  if (subnet !== null && isInside(address, subnet)) return;
+  addError(own, node!.at, `the network ${name} has no such address`, {
+    found: address,
+    expected: subnet === null ? `a subnet under ipam of the network ${name}` : `an address of ${subnet}`,
+  });
+}
+
+const OTHER_MODE = /^(?:|host|none|bridge|(?:service|container):.*)$/;
+
+export function readAttachments(service: YamlMapping, around: Around): readonly Attachment[] {
+  const { model, problems } = around;
+  const networks = child(service, 'networks');
+  const mode = child(service, 'network_mode');
+  const entries = networks?.kind === 'mapping' ? [...networks.entries] : [];
+  if (mode !== undefined) {
+    if (entries.length > 0) {
+      addError(problems, mode.at, 'network_mode and networks exclude each other', { found: textOf(mode) });
+    }
+    const name = textOf(mode);
+    // Any other name is that of a network, as Docker knows it.
+    return OTHER_MODE.test(name) ? [] : [{ network: name, aliases: [], address: null }];
+  }
+  if (entries.length === 0) return [{ network: DEFAULT, aliases: [], address: null }];
+  return entries.map(([network, { keyAt, value }]) => {
+    const message = `there is no network ${network} under networks at the top level`;
+    const isSaid = problems.some((problem) => problem.message === message);
+    if (network !== DEFAULT && !isSaid && child(child(model, 'networks'), network) === undefined) {
+      addError(problems, keyAt, message, {
+        found: network,
+        hint: `add ${network}: to the networks at the end of the file, or name the file that has it before this one`,
+      });
+    }
+    const aliases = itemsOf(child(value, 'aliases')).map(textOf);
+    checkAddress(child(value, 'ipv4_address'), network, around);
+    return { network, aliases, address: textOrNull(child(value, 'ipv4_address')) };
+  });
+}
+
+/** `name=address` or `name:address`. */
+export function readExtraHosts(service: YamlMapping, { problems }: Around): ReadonlyMap<string, string> {
+  const hosts = new Map<string, string>();
+  for (const item of itemsOf(child(service, 'extra_hosts'))) {
+    const text = textOf(item);
+    const match = /^([^=]*)=(.*)$/.exec(text) ?? /^([^:]*):(.*)$/.exec(text);
+    if (match === null) {
+      addError(problems, item.at, 'the host has no address', { found: text, expected: 'name=address' });
+    } else if (!hosts.has(match[1]!.trim())) {
+      hosts.set(match[1]!.trim(), match[2]!.trim().replace(/^\[(.*)\]$/, '$1'));
+    }
+  }
+  return hosts;
+}
+
+/** Name → service: `service` or `service:name`. */
+export function readLinks(service: YamlMapping): ReadonlyMap<string, string> {
+  return new Map(
+    itemsOf(child(service, 'links')).map((item) => {
+      const [target = '', name = target] = textOf(item).split(':');
+      return [name, target] as const;
+    }),
+  );
+}
+
+function rangeOf(text: string): { readonly first: number; readonly length: number } {
+  const [first = 0, last = first] = text.split('-').map(Number);
+  return { first, length: Math.max(1, last - first + 1) };
+}
+
+const PORT_MAX = 65_535;
+
+function readPort(node: YamlNode, { problems, left }: Around): readonly PublishedPort[] {
+  const protocol = textOf(child(node, 'protocol')).toLowerCase();
+  if (protocol !== '' && protocol !== 'tcp') return [];
+  const target = rangeOf(textOf(child(node, 'target')));
+  const text = textOrNull(child(node, 'published'));
+  const published = text === null || text === '0' ? null : rangeOf(text);
+  const address = textOrNull(child(node, 'host_ip'));
+  if (!(target.first + target.length - 1 <= PORT_MAX)) {
+    addError(problems, node.at, 'this is no port', { expected: `1 to ${PORT_MAX}` });
+    return [];
+  }
+  if (published !== null && target.length > 1 && target.length !== published.length) {
+    addError(problems, node.at, 'the two ranges of ports have different lengths');
+  }
+  left.ports -= target.length;
+  if (left.ports < 0) {
+    if (left.ports + target.length >= 0) {
+      addError(problems, node.at, `the services publish more than ${PORTS_MAX} ports`);
+    }
+    return [];
+  }
+  return Array.from({ length: target.length }, (_, i) => ({
+    address,
+    published: published === null ? null : published.first + i,
+    target: target.first + i,
+    isOneOfRange: published !== null && published.length > target.length,
+  }));
+}
+
+/** A network without a bridge to the host, by which a port of it could lead to a container. */
+function hasNoWayIn(name: string, model: YamlMapping): boolean {
+  const network = child(child(model, 'networks'), name);
+  return isTrue(child(network, 'internal')) || isOfMachines(network);
+}
+
+/** Published TCP ports; on the network of the host, and on those without a way in, Docker publishes none. */
+export function readPorts(service: YamlMapping, around: Around): readonly PublishedPort[] {
+  const mode = child(service, 'network_mode');
+  if (textOf(mode) === 'host') return [];
+  const networks = child(service, 'networks');
+  const names =
+    networks?.kind === 'mapping' && networks.entries.size > 0 ? networks.entries.keys() : [DEFAULT];
+  if (mode === undefined && [...names].every((name) => hasNoWayIn(name, around.model))) return [];
+  return itemsOf(child(service, 'ports')).flatMap((node) => readPort(node, around));
+}

@@ -1,0 +1,83 @@
+/** Small changes to YAML trees that keep the positions. */
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { itemsOf, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+
+export type YamlScalar = Extract<YamlNode, { kind: 'scalar' }>;
+type YamlList = Extract<YamlNode, { kind: 'list' }>;
+
+export function scalar(text: string, at: Position): YamlScalar {
+  return { kind: 'scalar', at, value: text, text, textColumn: at.column };
+}
+
+export function list(items: readonly YamlNode[], at: Position): YamlList {
+  return { kind: 'list', at, items };
+}
+
+/** Values under their names; what is undefined is left out. */
+export function mapping(values: Readonly<Record<string, YamlNode | undefined>>, at: Position): YamlMapping {
+  const entries = new Map<string, YamlEntry>();
+  for (const [key, value] of Object.entries(values)) {
+    if (value !== undefined) entries.set(key, { keyAt: value.at, value });
+  }
+  return { kind: 'mapping', at, entries };
+}
+
+export function isNull(node: YamlNode | undefined): boolean {
+  return node === undefined || (node.kind === 'scalar' && node.value === null);
+}
+
+/** The same mapping with other values. */
+export function mapEntries(
+  node: YamlMapping,
+  change: (value: YamlNode, key: string, entry: YamlEntry) => YamlNode,
+): YamlMapping {
+  const entries = [...node.entries].map(
+    ([key, entry]) => [key, { ...entry, value: change(entry.value, key, entry) }] as const,
+  );
+  return { ...node, entries: new Map(entries) };
+}
+
+/** What a scalar says; empty when there is none. */
+export function textOf(node: YamlNode | undefined): string {
+  return node?.kind === 'scalar' ? node.text : '';
+}
+
+/** As textOf, but null where nothing is written. */
+export function textOrNull(node: YamlNode | undefined): string | null {
+  const text = textOf(node);
+  return text === '' ? null : text;
+}
+
+/** Variables that somebody has written there, and that have no value. */
+export function unsetIn(node: YamlNode | undefined): readonly string[] {
+  return itemsOf(node).flatMap((item) => (item.kind === 'scalar' ? (item.unset ?? []) : []));
+}
+
+export function isTrue(node: YamlNode | undefined): boolean {
+  return /^(?:true|y|yes|on|1|t)$/i.test(textOf(node));
+}
+
+/** As Go prints a number that is no integer to it: from a million on with an exponent. */
+function floatText(value: number): string {
+  const size = Math.abs(value);
+  const isPlain = size === 0 || (size >= 1e-4 && size < 1e6) || !Number.isFinite(value);
+  return isPlain ? String(value) : value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
+}
+
+const INTEGER_MAX = 2n ** 64n - 1n;
+
+/** Of digits alone. A 0 before them makes an octal number, or with an 8 or 9 among them one that is no integer. */
+function digitsText(digits: string): string {
+  if (/^0[0-7]+$/.test(digits)) return String(BigInt(`0o${digits}`));
+  const isInteger = !/^0./.test(digits) && BigInt(digits) <= INTEGER_MAX;
+  return isInteger ? digits : floatText(Number(digits));
+}
+
+/** A value as the environment gets it: a number loses what says nothing (`7.0` is 7, `010` is 8). Null: none. */
+export function environmentText(node: YamlNode): string | null {
+  if (node.kind !== 'scalar' || node.value === null) return null;
+  const { value, text } = node;
+  if (typeof value !== 'number') return String(value);
+  if (/^\d+$/.test(text)) return digitsText(text);
+  return /^[+-]?(?:\d+|0[xo]\w+)$/.test(text) ? String(value) : floatText(value);
+}

@@ -1,0 +1,55 @@
+/** How many containers, and how long they have to stop. */
+import { DEFAULT_STOP_GRACE_MS } from '../../../domain/deployment/deployment.ts';
+import { durationMs } from '../../../util/parsing/goDuration.ts';
+import { addError } from '../../../util/parsing/problems.ts';
+import { child, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import type { Around } from './around.ts';
+import { textOf } from './nodes.ts';
+import { isOnNamedMachine, swarmMachines } from './swarm.ts';
+
+export function readStopGraceMs(service: YamlMapping, { problems }: Around): number {
+  const node = child(service, 'stop_grace_period');
+  if (node === undefined) return DEFAULT_STOP_GRACE_MS;
+  const text = textOf(node);
+  const duration = durationMs(text);
+  if (duration !== null) return duration;
+  addError(problems, node.at, 'stop_grace_period is no duration', {
+    found: text,
+    expected: 'a duration with a unit, such as 20s or 1m30s',
+    hint: /^\d+$/.test(text) ? `write ${text}s` : '',
+  });
+  return DEFAULT_STOP_GRACE_MS;
+}
+
+export const CONTAINERS_MAX = 1_000;
+
+/** What says that there is one on each machine of a swarm. Who names the container has one machine. */
+export function onEachMachine(service: YamlMapping): YamlNode | undefined {
+  const mode = child(child(service, 'deploy'), 'mode');
+  const isGlobal = textOf(mode) === 'global' && child(service, 'container_name') === undefined;
+  return isGlobal && !isOnNamedMachine(service) && countedBy(service) === undefined ? mode : undefined;
+}
+
+export function countedBy(service: YamlMapping): YamlNode | undefined {
+  return child(service, 'scale') ?? child(child(service, 'deploy'), 'replicas');
+}
+
+/** `scale`, `deploy.replicas`, or `deploy.mode`. */
+export function readCount(service: YamlMapping, { model, problems }: Around): number {
+  const node = countedBy(service);
+  if (node === undefined) return onEachMachine(service) === undefined ? 1 : swarmMachines(model);
+  const count = Number(textOf(node) || Number.NaN);
+  const name = child(service, 'container_name');
+  if (!Number.isInteger(count) || count < 0 || count > CONTAINERS_MAX) {
+    const expected = `a number of containers from 0 to ${CONTAINERS_MAX}`;
+    addError(problems, node.at, 'this is no number of containers', { found: textOf(node), expected });
+    return 1;
+  }
+  if (count > 1 && name !== undefined) {
+    addError(problems, name.at, `${count} containers cannot all have one container_name`, {
+      found: textOf(name),
+      hint: 'remove container_name',
+    });
+  }
+  return count;
+}

@@ -1,0 +1,133 @@
+/**
+ * Values that Docker Compose refuses, although it is clear what they mean: the project is read as it is meant, and its owner is told.
+ * `scripts/compose.ts` holds this against a real Compose.
+ */
+import { durationMs } from '../../../util/parsing/goDuration.ts';
+import { suggestion } from '../../../util/parsing/nearest.ts';
+import { addWarning, type Details, type Problems } from '../../../util/parsing/problems.ts';
+import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { isNull, textOf, unsetIn } from './nodes.ts';
+
+/** What is wrong with a value; `at`: a place within it. */
+type Refusal = Details & { readonly why: string; readonly at?: YamlNode['at'] };
+type Check = (node: YamlNode) => Refusal | null;
+
+const isText: Check = (node) =>
+  node.kind !== 'scalar' || typeof node.value === 'string' || node.value === null
+    ? null
+    : { why: `${node.text} is no text without quotes`, hint: `write "${node.text}"` };
+
+const isSingle: Check = (node) =>
+  node.kind === 'scalar'
+    ? null
+    : { why: `a ${node.kind} is no value of a variable`, hint: 'write it in quotes' };
+
+const isList: Check = (node) =>
+  node.kind === 'list' ? null : { why: 'this is no list', hint: 'write a - before each item' };
+
+/** Without the variables that people keep to themselves, nobody knows the value. */
+function matches(isRight: (text: string) => boolean, what: string, expected: string): Check {
+  return (node) =>
+    node.kind !== 'scalar' || node.value === null || unsetIn(node).length > 0 || isRight(node.text)
+      ? null
+      : { why: `${node.text} is no ${what}`, expected };
+}
+
+const isDuration = matches(
+  (text) => durationMs(text) !== null,
+  'duration',
+  'a number with a unit: 5s, 1m30s',
+);
+const isSize = matches(
+  (text) => /^-?[\d.]+ ?(?:[kmgtp](?:i?b)?|b)?$/i.test(text),
+  'size',
+  'bytes, or a number with k, m or g: 512m',
+);
+const isAddress = matches((text) => /^[\d.]+$|:/.test(text), 'address', 'one in digits: 127.0.0.1');
+
+const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
+const isCondition = matches((text) => CONDITIONS.includes(text), 'condition', CONDITIONS.join(', '));
+
+/** Of a list of names nothing is left but the names. */
+const hasCondition: Check = (node) =>
+  isNull(node) || child(node, 'condition') !== undefined
+    ? null
+    : { why: 'the condition is missing', hint: 'write condition: service_started under the name' };
+
+const hasBareNames: Check = (node) => {
+  const [name, entry] = entriesOf(node).find(([each]) => each.endsWith(' ')) ?? [];
+  return entry === undefined
+    ? null
+    : { why: `a blank stands after ${name!.trim()}`, hint: 'write no blanks around =', at: entry.keyAt };
+};
+
+function hasKeys(words: string): Check {
+  const known = words.split(' ');
+  return (node) => {
+    const [key, entry] =
+      entriesOf(node).find(([each]) => !known.includes(each) && !each.startsWith('x-')) ?? [];
+    if (entry === undefined) return null;
+    const hint = suggestion(key!, known);
+    return { why: `it knows no ${key} here`, expected: known.join(', '), hint, at: entry.keyAt };
+  };
+}
+
+const hasOneCount: Check = (node) => {
+  const [scale, replicas] = [child(node, 'scale'), child(child(node, 'deploy'), 'replicas')];
+  return scale === undefined || replicas === undefined || textOf(scale) === textOf(replicas)
+    ? null
+    : { why: 'scale and deploy.replicas differ', hint: 'remove one of them', at: scale.at };
+};
+
+/** Paths in the long form; `*` is any name or item, `a|b` either. */
+const CHECKS: readonly (readonly [path: string, check: Check])[] = [
+  ['name|version', isText],
+  ['networks.*.ipam', hasKeys('config driver options')],
+  ['networks.*.ipam.config', isList],
+  ['networks.*.ipam.config.*', hasKeys('aux_addresses gateway ip_range subnet')],
+  ['services.*', hasOneCount],
+  ['services.*.command|entrypoint|container_name|hostname|image|restart|user', isText],
+  ['services.*.command|entrypoint.*', isText],
+  ['services.*.depends_on.*', hasCondition],
+  ['services.*.depends_on.*.condition', isCondition],
+  [
+    'services.*.deploy',
+    hasKeys(
+      'endpoint_mode labels mode placement replicas resources restart_policy rollback_config update_config',
+    ),
+  ],
+  ['services.*.deploy.resources', hasKeys('limits reservations')],
+  ['services.*.deploy.resources.limits', hasKeys('cpus memory pids')],
+  ['services.*.deploy.resources.*.memory', isSize],
+  ['services.*.deploy.restart_policy.delay|window', isDuration],
+  ['services.*.environment', hasBareNames],
+  ['services.*.environment.*', isSingle],
+  ['services.*.healthcheck', hasKeys('disable interval retries start_interval start_period test timeout')],
+  ['services.*.healthcheck.interval|timeout|start_period|start_interval', isDuration],
+  ['services.*.healthcheck.test.*', isText],
+  ['services.*.logging', hasKeys('driver options')],
+  ['services.*.mem_limit|mem_reservation|shm_size', isSize],
+  ['services.*.ports.*.host_ip', isAddress],
+];
+
+function below(node: YamlNode, step: string): readonly YamlNode[] {
+  if (step !== '*') return step.split('|').flatMap((key) => child(node, key) ?? []);
+  return node.kind === 'list' ? node.items : entriesOf(node).map(([, { value }]) => value);
+}
+
+export function warnOfRefusedValues(model: YamlMapping, problems: Problems): void {
+  for (const [path, check] of CHECKS) {
+    const nodes = path
+      .split('.')
+      .reduce<readonly YamlNode[]>((above, step) => above.flatMap((node) => below(node, step)), [model]);
+    for (const node of nodes) {
+      const refusal = check(node);
+      if (refusal === null) continue;
+      const { why, at = node.at, ...details } = refusal;
+      addWarning(problems, at, `Docker Compose refuses the file: ${why}`, {
+        ...details,
+        rule: 'does-not-start',
+      });
+    }
+  }
+}

@@ -1,0 +1,186 @@
+/** One service of the merged files. */
+import { basename, dirname } from 'node:path';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { addError, addWarning } from '../../../util/parsing/problems.ts';
+import { child, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import type { ComposeService } from '../project.ts';
+import type { Around } from './around.ts';
+import { readBuild } from './build.ts';
+import { hintToSet } from './dotEnv.ts';
+import { readEnvironment, readUnset } from './environment.ts';
+import { usualFile } from './findFiles.ts';
+import { readMounts, readVolumeNames } from './mounts.ts';
+import { readAttachments, readExtraHosts, readLinks, readPorts } from './networks.ts';
+import { textOf, textOrNull, unsetIn } from './nodes.ts';
+import { readCount, readStopGraceMs } from './numbers.ts';
+import { readRestart } from './restart.ts';
+import { suggestName } from './suggest.ts';
+import { readWords } from './words.ts';
+
+export function profilesOf(service: YamlMapping): readonly string[] {
+  return itemsOf(child(service, 'profiles')).map(textOf);
+}
+
+/** A service that has to be there, and where it is named. */
+interface Needed {
+  readonly name: string;
+  readonly at: Position;
+  readonly isRequired: boolean;
+}
+
+function neededBy(service: YamlMapping): readonly Needed[] {
+  const depends = child(service, 'depends_on');
+  const entries = depends?.kind === 'mapping' ? [...depends.entries] : [];
+  const mode = child(service, 'network_mode');
+  const shared = /^service:(.+)$/.exec(textOf(mode))?.[1];
+  const others = ['links', 'volumes_from'].flatMap((key) => itemsOf(child(service, key)));
+  return [
+    ...entries.map(([name, { keyAt, value }]) => ({
+      name,
+      at: keyAt,
+      isRequired: textOf(child(value, 'required')) !== 'false',
+    })),
+    ...others
+      .filter((item) => !textOf(item).startsWith('container:'))
+      .map((item) => ({ name: textOf(item).split(':')[0]!, at: item.at, isRequired: true })),
+    ...(shared === undefined ? [] : [{ name: shared, at: mode!.at, isRequired: true }]),
+  ];
+}
+
+/** The services that start before this one. Compose refuses a project in which one is missing. */
+function readDependsOn(
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  { model, problems }: Around,
+): readonly string[] {
+  const needed = neededBy(service);
+  for (const { name, at, isRequired } of needed) {
+    if (active.has(name) || !isRequired) continue;
+    const inactive = child(child(model, 'services'), name);
+    const profiles = inactive?.kind === 'mapping' ? profilesOf(inactive).join(', ') : '';
+    addError(
+      problems,
+      at,
+      inactive === undefined ? `there is no service ${name}` : `${name} does not start`,
+      {
+        found: name,
+        expected: 'a service that starts',
+        hint: inactive === undefined ? suggestName(name, active.keys()) : `it is in the profile ${profiles}`,
+      },
+    );
+  }
+  return [...new Set(needed.map(({ name }) => name))].filter((name) => active.has(name));
+}
+
+function checkImage(
+  name: string,
+  at: Position,
+  service: YamlMapping,
+  { folder, problems, own }: Around,
+): void {
+  const image = child(service, 'image');
+  const text = textOf(image);
+  if (text === '') {
+    if (child(service, 'build') !== undefined || child(service, 'provider') !== undefined) return;
+    const [unset] = unsetIn(image);
+    if (unset !== undefined) {
+      addError(problems, image!.at, `the service ${name} has no image: ${unset} has no value`, {
+        found: `\${${unset}}`,
+        hint: hintToSet(unset, folder),
+      });
+      return;
+    }
+    const usual = usualFile(dirname(at.file));
+    const isOver = usual !== undefined && basename(usual) !== basename(at.file);
+    addError(problems, at, `the service ${name} has neither image nor build`, {
+      found: name,
+      hint: isOver ? `if this file changes another one, name both: -f ${usual} -f ${at.file}` : '',
+    });
+  } else if (/\s|[:/@]$/.test(text)) {
+    addError(own, image!.at, 'Docker knows no such name of an image', { found: text, expected: 'name:tag' });
+  }
+}
+
+/** Compose refuses a name that two containers are to have, Docker one with other characters. */
+function checkContainerName(
+  name: string,
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  { problems, own }: Around,
+): void {
+  const node = child(service, 'container_name');
+  // Without the variables that people keep to themselves, nobody knows the name.
+  if (node === undefined || unsetIn(node).length > 0) return;
+  const text = textOf(node);
+  const first = [...active].find(([, other]) => textOf(child(other, 'container_name')) === text)?.[0];
+  if (active.has(name) && first !== name) {
+    addError(
+      problems,
+      node.at,
+      `Docker Compose refuses the file: ${first} and ${name} have one container_name`,
+      {
+        found: text,
+        expected: 'a name for each container',
+      },
+    );
+  }
+  if (/^[a-z\d][\w.-]+$/i.test(text)) return;
+  addError(own, node.at, `${name} does not start: Docker refuses the name of its container`, {
+    found: text,
+    expected: 'two or more letters, digits, _, . and -, the first a letter or a digit',
+    hint: `container_name: ${text.replace(/^\W+|\W+$/g, '').replace(/[^\w.-]+/g, '-') || name}`,
+  });
+}
+
+function checkHealth(service: YamlMapping, { problems }: Around): void {
+  const test = child(child(service, 'healthcheck'), 'test');
+  const [kind] = test?.kind === 'list' ? test.items : [];
+  if (kind === undefined || /^(?:CMD|CMD-SHELL|NONE)$/.test(textOf(kind))) return;
+  addWarning(problems, kind.at, 'Docker Compose refuses this health check from 2.16 on', {
+    found: textOf(kind),
+    expected: 'CMD, CMD-SHELL or NONE as the first word',
+  });
+}
+
+export function readService(
+  name: string,
+  at: Position,
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  around: Around,
+): ComposeService {
+  const text = (key: string) => textOrNull(child(service, key));
+  const image = text('image') ?? '';
+  const build = readBuild(service, around);
+  checkImage(name, at, service, around);
+  checkContainerName(name, service, active, around);
+  checkHealth(service, around);
+  return {
+    name,
+    at,
+    yaml: service,
+    image,
+    build,
+    entrypoint: readWords(child(service, 'entrypoint'), around),
+    command: readWords(child(service, 'command'), around),
+    environment: readEnvironment(service, around),
+    unset: readUnset(service, around),
+    mounts: readMounts(service, around),
+    volumes: readVolumeNames(service, around),
+    workingFolder: text('working_dir'),
+    user: text('user'),
+    containerName: text('container_name'),
+    hostname: text('hostname'),
+    networkMode: text('network_mode'),
+    networks: readAttachments(service, around),
+    extraHosts: readExtraHosts(service, around),
+    links: readLinks(service),
+    ports: readPorts(service, around),
+    dependsOn: readDependsOn(service, active, around),
+    count: readCount(service, around),
+    stopGraceMs: readStopGraceMs(service, around),
+    restart: readRestart(service),
+    profiles: profilesOf(service),
+    problems: around.own,
+  };
+}

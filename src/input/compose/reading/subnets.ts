@@ -1,0 +1,50 @@
+/** IPv4 addresses as numbers, and the subnets that Docker makes networks of. */
+import { addError, type Problems } from '../../../util/parsing/problems.ts';
+import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { textOf } from './nodes.ts';
+
+export function toNumber(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+}
+
+export function toAddress(number: number): string {
+  return [24, 16, 8, 0].map((bits) => Math.floor(number / 2 ** bits) % 256).join('.');
+}
+
+function sizeOf(subnet: string): number {
+  return 2 ** (32 - Number(subnet.split('/')[1] ?? 32));
+}
+
+/** The first address of the subnet that `address` is in. */
+function firstOf(address: string, size: number): number {
+  return Math.floor(toNumber(address) / size) * size;
+}
+
+export function isInside(address: string, subnet: string): boolean {
+  const size = sizeOf(subnet);
+  return firstOf(address, size) === firstOf(subnet.split('/')[0]!, size);
+}
+
+/** The first IPv4 entry under `ipam` of a network. */
+export function ipamOf(network: YamlNode | undefined): YamlNode | undefined {
+  return itemsOf(child(child(network, 'ipam'), 'config')).find((item) =>
+    /^\d+\./.test(textOf(child(item, 'subnet'))),
+  );
+}
+
+/** Docker Engine 25 and later make no network of `192.168.32.0/16`: a subnet begins with its first address. */
+export function checkSubnet(name: string, model: YamlMapping, problems: Problems): void {
+  const network = child(child(model, 'networks'), name);
+  const node = child(ipamOf(network), 'subnet');
+  const subnet = textOf(node);
+  const match = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(subnet);
+  if (match === null || Number(match[2]) > 32 || child(network, 'external') !== undefined) return;
+  const right = `${toAddress(firstOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
+  if (right === subnet) return;
+  const said = `invalid subnet ${subnet}: it should be ${right}`;
+  addError(problems, node!.at, `Docker starts nothing, as it refuses the network ${name}: '${said}'`, {
+    found: subnet,
+    expected: 'a subnet that begins with its first address, as Docker Engine 25 and later insist',
+    hint: `subnet: ${right}`,
+  });
+}

@@ -1,0 +1,38 @@
+/** A server as the entry point takes the program that the command begins with for its configuration file. */
+import { basename } from 'node:path';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { addError, startOf } from '../../util/parsing/problems.ts';
+import type { StartedServer } from '../docker/container.ts';
+import { readServerCall } from '../docker/serverCall.ts';
+import { ownWords } from './ownWords.ts';
+import type { ComposeService } from './project.ts';
+
+const PROGRAM = /^(?:\S*\/)?(?:(?:ba|da|a)?sh|(?:redis|valkey)-(?:server|sentinel))$/;
+
+/** The program; null: it is given a file, or none. */
+export function programTakenForFile({ words }: Pick<StartedServer, 'words'>): string | null {
+  const { configPath } = readServerCall(words, startOf(''));
+  return configPath !== null && PROGRAM.test(configPath) ? configPath : null;
+}
+
+/** It reads nothing of what follows, so that is all there is to say: in place of `found`. */
+export function withProgramTaken(
+  found: readonly Diagnostic[],
+  server: StartedServer,
+  service: ComposeService,
+): readonly Diagnostic[] {
+  const program = programTakenForFile(server);
+  if (program === null || !found.some(({ severity }) => severity === 'error')) return found;
+  const { name, command, entrypoint, at } = service;
+  const entry = basename(server.words[0]!);
+  const problems: Diagnostic[] = [];
+  const text = `${name} does not start: the entry point, ${entry}, comes before the command, and takes ${program} for its configuration file`;
+  addError(problems, (command ?? entrypoint)?.at ?? at, text, {
+    found: ownWords(service).join(' '),
+    hint:
+      entrypoint === null
+        ? 'entrypoint: [] beside the command, which then runs as it stands'
+        : 'remove entrypoint, or that word of the command',
+  });
+  return problems;
+}

@@ -1,0 +1,120 @@
+/** A folder of redis.conf and sentinel.conf files → the nodes of a deployment, each file one. */
+import { basename, dirname, join } from 'node:path';
+import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { type FileView, readLines } from '../../domain/deployment/confFile.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { Hosts } from '../../domain/deployment/reading.ts';
+import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import { type Problems, startOf } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
+import { segmentPattern } from '../docker/serverFiles.ts';
+import { draftOf } from './onMachines.ts';
+
+/** So long systemd waits for a service to stop. */
+const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
+
+interface ConfFile {
+  readonly path: string;
+  readonly text: string;
+  /** Below the folder that is read; empty: in it. */
+  readonly folder: string;
+}
+
+function filesIn(root: string, folder: string): readonly ConfFile[] {
+  const names = listFolder(join(root, folder)).filter((name) => name.endsWith('.conf'));
+  return names.flatMap((name) => {
+    const path = join(root, folder, name);
+    const opened = pathKind(path) === 'file' ? readText(path) : { error: '' };
+    return 'text' in opened ? [{ path, text: opened.text, folder }] : [];
+  });
+}
+
+function wordsOf({ text }: ConfFile, index: number): readonly string[] {
+  const lines = text.split('\n').map((line) => line.trim().split(/\s+/));
+  return lines
+    .filter(([first]) => first !== '' && !first!.startsWith('#'))
+    .map((words) => words[index] ?? '');
+}
+
+/** Other programs have .conf files too. */
+function kindOf(file: ConfFile): 'redis' | 'sentinel' | null {
+  const directives = wordsOf(file, 0).map((word) => word.toLowerCase());
+  const name = basename(file.path);
+  if (directives.includes('sentinel') || /sentinel/i.test(name)) return 'sentinel';
+  const isRedis = directives.every((word) => word === 'include' || canonicalDirective(word) !== null);
+  return (isRedis && directives.length > 0) || /redis|valkey|^\d+\.conf$/i.test(name) ? 'redis' : null;
+}
+
+/** A file that others were made from. */
+const TEMPLATE = /(?:^|[-_.])(?:default|example|sample|template|orig|bak)(?=[-_.])/i;
+
+/** The files of nodes: not those that they include, nor those that they were made from. */
+function nodeFiles(root: string): readonly ConfFile[] {
+  const folders = listFolder(root).filter(
+    (name) => !name.startsWith('.') && name !== 'node_modules' && pathKind(join(root, name)) === 'folder',
+  );
+  const files = ['', ...folders].flatMap((folder) => filesIn(root, folder));
+  const included = files.flatMap((file) => {
+    const directives = wordsOf(file, 0);
+    return wordsOf(file, 1).filter((_, index) => directives[index]!.toLowerCase() === 'include');
+  });
+  const patterns = included.map((path) => segmentPattern(basename(path.replace(/^["']|["']$/g, ''))));
+  const found = files.filter(
+    (file) => kindOf(file) !== null && !patterns.some((pattern) => pattern.test(basename(file.path))),
+  );
+  const isTemplate = ({ path }: ConfFile) => TEMPLATE.test(basename(path));
+  return found.filter(
+    (file) =>
+      !isTemplate(file) || !found.some((other) => !isTemplate(other) && kindOf(other) === kindOf(file)),
+  );
+}
+
+/** An absolute path is one of the machine that the file comes from: here its file lies beside. */
+function viewFrom(file: string): FileView {
+  const folder = dirname(file);
+  const here = (path: string) => join(folder, path.startsWith('/') ? basename(path) : path);
+  return {
+    open: (path) => readText(path === file ? file : here(path)),
+    expand: (pattern) => {
+      const matches = segmentPattern(basename(pattern));
+      const within = dirname(here(pattern));
+      return listFolder(within)
+        .filter((name) => matches.test(name))
+        .map((name) => join(dirname(pattern), name));
+    },
+  };
+}
+
+/** The file's name without its ending, or that of the folder which it has for itself. */
+function nameOf({ path, folder }: ConfFile, files: readonly ConfFile[]): string {
+  const stem = basename(path, '.conf');
+  if (folder === '') return stem;
+  return files.filter((file) => file.folder === folder).length === 1 ? folder : `${folder}-${stem}`;
+}
+
+function readRedis(path: string, name: string, problems: Problems): RedisDraft {
+  const lines = readLines(path, startOf(path), viewFrom(path), problems);
+  const config = defaultRedisConfig();
+  const places = applyRedisLines(config, lines, problems);
+  return { node: { kind: 'redis', name, config, ...RUN_BY_SYSTEMD, at: startOf(path) }, places };
+}
+
+function readSentinel(path: string, name: string, problems: Problems): SentinelDraft {
+  const lines = readLines(path, startOf(path), viewFrom(path), problems);
+  const { config, places } = readSentinelLines(lines, problems);
+  return { node: { kind: 'sentinel', name, config, ...RUN_BY_SYSTEMD, at: startOf(path) }, places };
+}
+
+/** Null: there are no such files. */
+export function readConfFolder(root: string, hosts: Hosts, problems: Problems): DeploymentDraft | null {
+  const files = nodeFiles(root);
+  if (files.length === 0) return null;
+  const nodes = files.map((file) => {
+    const name = nameOf(file, files);
+    const reader = kindOf(file) === 'sentinel' ? readSentinel : readRedis;
+    return { draft: reader(file.path, name, problems), folder: file.folder || name };
+  });
+  return draftOf(root, nodes, hosts, problems);
+}

@@ -1,0 +1,134 @@
+/** The syntax of a Dockerfile: instructions with their positions, words, variables, here-documents. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
+
+export interface Instruction {
+  /** In capitals. */
+  readonly name: string;
+  /** `--from=build` → from: build. */
+  readonly flags: ReadonlyMap<string, string>;
+  /** Without the flags; lines joined. */
+  readonly text: string;
+  readonly at: Position;
+  /** Name → text. */
+  readonly documents: ReadonlyMap<string, string>;
+}
+
+interface Line {
+  readonly text: string;
+  readonly number: number;
+}
+
+const HERE_DOCUMENT = /<<(-?)(["']?)([A-Za-z_]\w*)\2/g;
+
+/** The lines that a here-document takes away from those that follow. */
+function takeDocument(lines: Line[], name: string, withoutTabs: boolean): string {
+  const own: string[] = [];
+  while (lines.length > 0) {
+    const line = lines.shift()!;
+    const text = withoutTabs ? line.text.replace(/^\t+/, '') : line.text;
+    if (text === name) break;
+    own.push(`${text}\n`);
+  }
+  return own.join('');
+}
+
+/** Joins a line with those that continue it; comments and empty lines among them do not count. */
+function takeLogicalLine(lines: Line[], continuation: RegExp): string {
+  const parts: string[] = [];
+  while (lines.length > 0) {
+    const { text } = lines.shift()!;
+    if (parts.length > 0 && (text.trim() === '' || text.trim().startsWith('#'))) continue;
+    if (!continuation.test(text)) return [...parts, text].join('');
+    parts.push(text.replace(continuation, ''));
+  }
+  return parts.join('');
+}
+
+function takeFlags(text: string): { readonly flags: Map<string, string>; readonly rest: string } {
+  const flags = new Map<string, string>();
+  let rest = text.trim();
+  for (let flag = /^--([\w-]+)(?:=(\S*))?\s*/.exec(rest); flag !== null; ) {
+    flags.set(flag[1]!, flag[2] ?? '');
+    rest = rest.slice(flag[0].length);
+    flag = /^--([\w-]+)(?:=(\S*))?\s*/.exec(rest);
+  }
+  return { flags, rest };
+}
+
+const WITH_FLAGS = ['FROM', 'COPY', 'ADD', 'RUN', 'HEALTHCHECK'];
+
+export function parseDockerfile(text: string, at: Position): readonly Instruction[] {
+  const continuation = /^#\s*escape\s*=\s*`/im.test(text) ? /`[ \t]*$/ : /\\[ \t]*$/;
+  const lines = text.split(/\r?\n/).map((line, index) => ({ text: line, number: at.line + index }));
+  const instructions: Instruction[] = [];
+  while (lines.length > 0) {
+    const { text: first, number } = lines[0]!;
+    if (first.trim() === '' || first.trim().startsWith('#')) {
+      lines.shift();
+      continue;
+    }
+    const whole = takeLogicalLine(lines, continuation).trim();
+    const name = /^\S+/.exec(whole)![0].toUpperCase();
+    const own = whole.slice(name.length);
+    const { flags, rest } = WITH_FLAGS.includes(name)
+      ? takeFlags(own)
+      : { flags: new Map<string, string>(), rest: own.trim() };
+    const documents = new Map<string, string>();
+    if (['COPY', 'ADD', 'RUN'].includes(name)) {
+      for (const [, dash, , document] of rest.matchAll(HERE_DOCUMENT)) {
+        documents.set(document!, takeDocument(lines, document!, dash === '-'));
+      }
+    }
+    const column = first.length - first.trimStart().length + 1;
+    instructions.push({ name, flags, text: rest, at: { file: at.file, line: number, column }, documents });
+  }
+  return instructions;
+}
+
+/** `["a", "b"]`; null: the text is not in that form, so it is for a shell. */
+export function execForm(text: string): readonly string[] | null {
+  if (!text.startsWith('[')) return null;
+  try {
+    const words: unknown = JSON.parse(text);
+    return Array.isArray(words) && words.every((word) => typeof word === 'string') ? words : null;
+  } catch {
+    return null;
+  }
+}
+
+type Variables = ReadonlyMap<string, string>;
+
+/** `$X`, `${X}`, `${X:-y}`, `${X:+y}`, and without the colon. */
+function valueFor(source: string, variables: Variables): string {
+  const [, name = '', colon, operator, other = ''] = /^(\w+)(?:(:?)([-+?])(.*))?$/s.exec(source) ?? [];
+  const value = variables.get(name);
+  const isSet = value !== undefined && !(colon === ':' && value === '');
+  if (operator === '+') return isSet ? expand(other, variables) : '';
+  if (operator === '-' && !isSet) return expand(other, variables);
+  return value ?? '';
+}
+
+const PIECE = /\\([\s\S])|'([^']*)'|"((?:\\[\s\S]|[^"\\])*)"|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g;
+
+/** Puts the values of variables in their places and takes quotes away. */
+export function expand(text: string, variables: Variables): string {
+  return text.replace(PIECE, (whole, escaped, single, double, braced, bare) => {
+    if (escaped !== undefined) return escaped;
+    if (single !== undefined) return single;
+    if (double !== undefined) return expandQuoted(double, variables);
+    const source = braced ?? bare;
+    return source === undefined ? whole : valueFor(source, variables);
+  });
+}
+
+function expandQuoted(text: string, variables: Variables): string {
+  return text.replace(
+    /\\(["\\$])|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g,
+    (_, escaped, braced, bare) => escaped ?? valueFor(braced ?? bare, variables),
+  );
+}
+
+/** Words as written, with their quotes. */
+export function splitArguments(text: string): readonly string[] {
+  return text.match(/(?:\\[\s\S]|'[^']*'|"(?:\\[\s\S]|[^"\\])*"|\$\{[^}]*\}|[^\s'"\\]|['"])+/g) ?? [];
+}

@@ -1,0 +1,154 @@
+/** Commands of a container's scripts that the in-memory shell does not have, or has otherwise. */
+import type { CommandContext, ExecResult } from 'just-bash/browser';
+import { REDIS_PORT } from '../../../../models/network/ports.ts';
+import type { Container, Order } from '../container.ts';
+import { checkReplaceable } from '../files.ts';
+import { TOOLS } from './tools.ts';
+
+type Run = (
+  args: readonly string[],
+  context: CommandContext,
+  container: Container,
+) => ExecResult | Promise<ExecResult>;
+
+export function result(stdout = '', exitCode = 0, stderr = ''): ExecResult {
+  return { stdout, stderr, exitCode };
+}
+
+function inputOf(context: CommandContext): string {
+  return new TextDecoder().decode(
+    Uint8Array.from(String(context.stdin ?? ''), (letter) => letter.charCodeAt(0)),
+  );
+}
+
+/** Replaces variables as gettext's envsubst does: only `$NAME` and `${NAME}`, and only those named in its argument. */
+export const envsubst: Run = ([format], context) => {
+  const wanted =
+    format === undefined ? null : [...format.matchAll(/\$\{?(\w+)\}?/g)].map((match) => match[1]);
+  const text = inputOf(context).replace(/\$(?:\{(\w+)\}|([A-Za-z_]\w*))/g, (whole, braced, bare) => {
+    const name = braced ?? bare;
+    return wanted === null || wanted.includes(name) ? (context.exportedEnv?.[name] ?? '') : whole;
+  });
+  return result(text);
+};
+
+/** `redis-cli -h r2 -p 6380 replicaof r1 6379`; null: something else. */
+export function orderIn(args: readonly string[]): Order | null {
+  const at = args.findIndex((word) => /^(?:replicaof|slaveof)$/i.test(word));
+  if (at === -1) return null;
+  const option = (name: string) => args[args.indexOf(name) + 1] ?? '';
+  const [host = '', port = ''] = args.slice(at + 1);
+  return {
+    host: args.includes('-h') ? option('-h') : '',
+    port: args.includes('-p') ? Number(option('-p')) : REDIS_PORT,
+    master: /^no$/i.test(host) ? null : { host, port: Number(port) },
+  };
+}
+
+/** All addresses of a name: that of a service with several containers has one for each. */
+function addressesOf(name: string, { site, hosts, hostname, address }: Container): readonly string[] {
+  if (name === hostname || name === 'localhost') return [name === hostname ? address : '127.0.0.1'];
+  const extra = site.extraHosts.get(name);
+  if (extra !== undefined) return [extra];
+  return /^\d+(\.\d+){3}$/.test(name) ? [name] : (hosts.get(name) ?? []);
+}
+
+function firstName(args: readonly string[]): string {
+  return args.filter((word) => !/^[-+@]/.test(word))[0] ?? '';
+}
+
+/** The name of a container with that address, as Docker tells it: `project-redis-1.project_default`. */
+function nameOfAddress(address: string, { hosts, fullName, address: own }: Container): string | null {
+  if (address === own) return fullName;
+  return [...hosts].find(([, known]) => known.includes(address))?.[0] ?? null;
+}
+
+const nslookup: Run = (args, _, container) => {
+  const name = firstName(args);
+  if (/^\d+(\.\d+){3}$/.test(name)) {
+    const reverse = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
+    const known = nameOfAddress(name, container);
+    return known === null
+      ? result('', 1, `** server can't find ${reverse}: NXDOMAIN\n`)
+      : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n${reverse}\tname = ${known}\n\n`);
+  }
+  const addresses = addressesOf(name, container);
+  const found = addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
+  return found === ''
+    ? result('', 1, `** server can't find ${name}: NXDOMAIN\n`)
+    : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nNon-authoritative answer:\n${found}\n`);
+};
+
+const getent: Run = ([base, ...names], _, container) => {
+  if (base !== 'hosts' && base !== 'ahosts' && base !== 'ahostsv4') return result('', 2);
+  const name = firstName(names);
+  const addresses = addressesOf(name, container);
+  const kind = base === 'hosts' ? '' : 'STREAM ';
+  const lines = addresses.map((address) => `${address.padEnd(15)} ${kind}${name}\n`);
+  return result(lines.join(''), lines.length === 0 ? 2 : 0);
+};
+
+const dig: Run = (args, _, container) => {
+  const addresses = addressesOf(firstName(args.filter((word) => !/^(A|AAAA|IN)$/.test(word))), container);
+  return result(addresses.map((address) => `${address}\n`).join(''));
+};
+
+const ping: Run = (args, _, container) => {
+  const name = args.filter((word) => !/^-|^\d+$/.test(word))[0] ?? '';
+  const [address] = addressesOf(name, container);
+  return address === undefined
+    ? result('', 1, `ping: bad address '${name}'\n`)
+    : result(
+        `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.1 ms\n`,
+      );
+};
+
+const hostname: Run = ([option], _, container) =>
+  result(`${/^-[iI]$/.test(option ?? '') ? container.address : container.hostname}\n`);
+
+const id: Run = ([option]) =>
+  result(
+    option === undefined ? 'uid=0(root) gid=0(root) groups=0(root)\n' : /n/.test(option) ? 'root\n' : '0\n',
+  );
+
+/** `sed -i` writes a new file and renames it: what is mounted as a single file stays as it is. */
+const sed: Run = async (args, context, container) => {
+  const inPlace = args.some((word) => /^-[a-zA-Z]*i|^--in-place/.test(word));
+  for (const word of inPlace ? args : []) {
+    const path = context.fs.resolvePath(context.cwd, word);
+    if (!container.files.mounts.some(({ target }) => target === path)) continue;
+    try {
+      checkReplaceable(container.files, path);
+    } catch {
+      return container.isAlpine
+        ? result('', 1, `sed: can't move '${word}XXXXXX' to '${word}': Resource busy\n`)
+        : result('', 4, `sed: cannot rename ${word}: Device or resource busy\n`);
+    }
+  }
+  return context.origCommand!([...args]);
+};
+
+const nothing: Run = () => result();
+
+/** Whether a container has a command: by the text of what its image installs. */
+type Has = (container: Container) => boolean;
+
+const always: Has = () => true;
+export const inAlpine: Has = ({ isAlpine, installed }) =>
+  isAlpine || /dnsutils|bind-tools|busybox|iputils|netcat|nmap-ncat/.test(installed);
+
+export const COMMANDS: readonly (readonly [string, Run, Has])[] = [
+  ...TOOLS,
+  ['getent', getent, always],
+  ['hostname', hostname, always],
+  ['id', id, always],
+  ['sed', sed, always],
+  ['uname', () => result('Linux\n'), always],
+  ['nslookup', nslookup, inAlpine],
+  ['ping', ping, inAlpine],
+  ['dig', dig, ({ installed }) => /dnsutils|bind-tools|bind9/.test(installed)],
+  ['envsubst', envsubst, ({ installed }) => /gettext/.test(installed)],
+  ...['chown', 'chgrp', 'trap', 'umask', 'ulimit', 'sysctl', 'sync', 'logger', 'setcap'].map(
+    (name) => [name, nothing, always] as const,
+  ),
+];

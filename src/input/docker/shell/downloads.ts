@@ -1,0 +1,24 @@
+/** What the build of an image gets from the net: Redis' own configuration files are known here, all else is left out. */
+import { posix } from 'node:path';
+import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ContainerFiles } from '../files.ts';
+import { writeFile } from '../files.ts';
+import { releasedFile } from '../packagedFiles.ts';
+
+export const DOWNLOADERS = ['wget', 'curl'];
+
+/** `wget https://.../redis.conf -O /etc/redis.conf`, `curl -fsSL https://.../sentinel.conf -o sentinel.conf` */
+export function download(
+  files: ContainerFiles,
+  program: string,
+  words: readonly string[],
+  folder: string,
+  server: ServerVersion | undefined,
+): void {
+  const name = words.flatMap((word) => /^https?:.*\/((?:redis|sentinel)\.conf)$/.exec(word)?.[1] ?? [])[0];
+  if (name === undefined) return;
+  const option = program === 'wget' ? /^(?:-\w*O|--output-document)$/ : /^(?:-\w*o|--output)$/;
+  const place = words.findIndex((word) => option.test(word));
+  const target = place === -1 ? name : (words[place + 1] ?? name);
+  writeFile(files, posix.resolve(folder, target), releasedFile(name as 'redis.conf', server));
+}

@@ -1,0 +1,45 @@
+/** Servers that run while other containers start: what they listen on, and whom they follow or watch. */
+import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config.ts';
+import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
+import { expandIncludes, readLines } from '../../../domain/deployment/confFile.ts';
+import { applyRedisLines } from '../../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../../domain/deployment/sentinelConf.ts';
+import { hasErrors, type Problems, startOf } from '../../../util/parsing/problems.ts';
+import type { Container, StartedServer } from '../container.ts';
+import { readServerCall } from '../serverCall.ts';
+import { viewOf } from '../serverFiles.ts';
+
+interface Common {
+  readonly container: Container;
+  readonly sinceS: number;
+}
+
+export interface RunningRedis extends Common {
+  readonly kind: 'redis';
+  readonly config: RedisConfig;
+}
+
+export interface RunningSentinel extends Common {
+  readonly kind: 'sentinel';
+  readonly config: SentinelConfig;
+}
+
+export type Running = RunningRedis | RunningSentinel;
+
+/** Null: it ends at once, as it refuses its configuration. */
+export function runningOf(server: StartedServer, container: Container, sinceS: number): Running | null {
+  const version = container.site.version ?? undefined;
+  const at = startOf('');
+  const problems: Problems = [];
+  const call = readServerCall(server.words, at);
+  const view = viewOf(server, { folder: '/', file: '', commandAt: at, variableAt: () => at });
+  const own = call.configPath === null ? [] : readLines(call.configPath, at, view, problems);
+  const lines = [...own, ...expandIncludes(call.options, view, problems)];
+  if (call.kind === 'sentinel') {
+    const { config } = readSentinelLines(lines, problems, version);
+    return hasErrors(problems) ? null : { kind: 'sentinel', config, container, sinceS };
+  }
+  const config = defaultRedisConfig();
+  applyRedisLines(config, lines, problems, version);
+  return hasErrors(problems) ? null : { kind: 'redis', config, container, sinceS };
+}

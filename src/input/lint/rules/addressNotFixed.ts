@@ -1,0 +1,56 @@
+import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
+import { redisAt } from '../../../domain/deployment/draft.ts';
+import { resolvesOnce } from '../../../domain/deployment/versions.ts';
+import { about, isWritten, saidOf } from '../reading.ts';
+import type { PlayedRule } from '../rule.ts';
+import { groupWith, lineOf, nameOf } from '../site.ts';
+
+export const addressNotFixed: PlayedRule = {
+  id: 'address-not-fixed',
+  severity: 'warning',
+  when: 'An address stands in the files that Docker chose, or a name that is looked up only once.',
+  costs:
+    'After a restart another container may have it: Sentinels and replicas look for the master in the wrong place.',
+  mend: 'ipv4_address for the nodes; from Redis 6.2 on names will do, too.',
+  source: 'createSentinelAddr; address management of Docker',
+  find: (site) => {
+    const { draft, compose } = site;
+    if (compose === null) return [];
+    const said = saidOf(site, 'address-not-fixed');
+    const [group] = site.groups;
+    const nodes = group === undefined ? [] : [nameOf(group.master)];
+    if (said.length > 0) return about(said, { outage: 'moved', group, nodes });
+    const addressesOf = (name: string) => [...(compose.origins.get(name)?.place.addresses.values() ?? [])];
+    const lines = [
+      ...site.watches.flatMap(({ watchers }) =>
+        watchers.map(({ sentinel, master, at }) => ({ from: sentinel, place: master, at })),
+      ),
+      ...draft.redis.flatMap((replica) => {
+        const { replicaof } = replica.node.config;
+        return replicaof === null
+          ? []
+          : [{ from: replica, place: replicaof, at: lineOf(replica, 'replicaof') }];
+      }),
+    ];
+    for (const { from, place, at } of lines) {
+      const { host } = place;
+      const to = redisAt(draft, place, from.node.name);
+      if (to === undefined || isLoopback(host)) continue;
+      const loose = addressesOf(nameOf(to)).filter(({ isFixed }) => !isFixed);
+      if (loose.some(({ address }) => address === host) && isWritten(site, host, at)) {
+        const message = `${host} is ${nameOf(to)} only by chance: Docker may give it to another container at the next start.`;
+        return [{ at, message, fault: { outage: 'moved', group: groupWith(site, to), nodes: [nameOf(to)] } }];
+      }
+      if (
+        loose.length > 0 &&
+        !isNumeric(host) &&
+        from.node.kind === 'sentinel' &&
+        resolvesOnce(from.node.server)
+      ) {
+        const message = `Before Redis 6.2 a Sentinel looks ${host} up once and goes on with the address: when ${nameOf(to)} gets another one, it watches the wrong place.`;
+        return [{ at, message, fault: null }];
+      }
+    }
+    return [];
+  },
+};

@@ -1,0 +1,38 @@
+import { setting } from '../../../util/text/numbers.ts';
+import type { PlayedRule } from '../rule.ts';
+import { toldTo } from '../services.ts';
+import { nameOf, serversOf } from '../site.ts';
+import { timeoutOf } from '../timeouts.ts';
+
+export const clientTimeout: PlayedRule = {
+  id: 'client-timeout',
+  severity: 'warning',
+  when: 'A variable of an application has it wait for an answer of Redis for longer than down-after-milliseconds.',
+  costs:
+    'A master that falls silent is replaced, and the application still waits for the answer of the old one.',
+  mend: 'A time-out of a second or two.',
+  source: 'docs/clients.md, recorded and simulated',
+  find: (site) => {
+    const told = toldTo(site);
+    const services = [...new Set(told.map(({ service }) => service))];
+    return services.flatMap((service) => {
+      const timeout = timeoutOf(service);
+      const nodes = told.filter((each) => each.service === service).flatMap((each) => each.nodes);
+      const group = site.groups.find((each) =>
+        [...serversOf(each), ...each.watchers.map(({ sentinel }) => sentinel)].some((node) =>
+          nodes.includes(nameOf(node)),
+        ),
+      );
+      const downAfterMs = Math.max(...(group?.watchers ?? []).map(({ master }) => master.downAfterMs));
+      if (timeout === null || downAfterMs <= 0 || timeout.ms <= downAfterMs) return [];
+      const message = `${service.name} waits up to ${setting(timeout.ms)} for an answer of Redis, and the Sentinels replace a silent master after ${setting(downAfterMs)}: it goes on waiting for the old one.`;
+      return [
+        {
+          at: timeout.at,
+          message,
+          fault: { outage: 'silence', group, application: service.name, timeoutMs: timeout.ms },
+        },
+      ];
+    });
+  },
+};

@@ -1,0 +1,42 @@
+import { setting } from '../../../util/text/numbers.ts';
+import { saves } from '../dataFolders.ts';
+import type { Fault } from '../fault.ts';
+import type { PlayedRule } from '../rule.ts';
+import { restartAt, restarts } from '../services.ts';
+import { lineOf, nameOf } from '../site.ts';
+
+export const dataLossOnRestart: PlayedRule = {
+  id: 'data-loss-on-restart',
+  severity: 'warning',
+  when: 'The master starts again by itself after a crash, and what it saved is old; or nothing is saved at all.',
+  costs:
+    'It is back before the Sentinels notice, and all replicas copy what it has: up to an hour of writes is gone, or everything.',
+  mend: 'appendonly yes on all nodes.',
+  source: 'loadDataFromDisk, masterTryPartialResynchronization; R-LOSS-6, R-LOSS-7',
+  find: ({ groups, compose }) =>
+    groups.flatMap((group) => {
+      const { master, replicas } = group;
+      const fault: Fault = { outage: 'restart', group };
+      const service = compose?.origins.get(nameOf(master))?.place.service;
+      if (service === undefined || replicas.length === 0 || master.node.config.appendonly) return [];
+      const isBack = restarts(service);
+      const name = nameOf(master);
+      if (!saves(master)) {
+        const message = isBack
+          ? `Nothing is saved, and Docker starts ${name} again at once after a crash: it comes back empty, the replicas copy that, and everything is gone.`
+          : `${name} saves nothing: when somebody starts it again before the Sentinels notice, the replicas copy its empty memory.`;
+        return [
+          {
+            at: isBack ? restartAt(service) : lineOf(master, 'save'),
+            severity: isBack ? 'error' : 'warning',
+            message,
+            fault,
+          },
+        ];
+      }
+      if (!isBack) return [];
+      const oldest = Math.max(...master.node.config.save.map(({ seconds }) => seconds));
+      const message = `Docker starts ${name} again at once after a crash, with its last snapshot, and the replicas copy that: the writes since then are gone, up to ${setting(oldest * 1000)} of them.`;
+      return [{ at: restartAt(service), message, fault }];
+    }),
+};

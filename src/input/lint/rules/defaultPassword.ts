@@ -1,0 +1,45 @@
+import { DEFAULT_USER } from '../../../../models/acl/user.ts';
+import type { RedisDraft } from '../../../domain/deployment/draft.ts';
+import { placeOf } from '../reading.ts';
+import type { UnplayedRule } from '../rule.ts';
+import { lineOf, nameOf } from '../site.ts';
+
+function isUnnamed({ places }: RedisDraft): boolean {
+  return places.has('aclfile') && !places.has(`user ${DEFAULT_USER}`);
+}
+
+export const defaultPassword: UnplayedRule = {
+  id: 'default-password',
+  severity: 'note',
+  when: 'The password stands in plain text in the files; or the user default needs none, as an ACL file does not name it.',
+  costs: 'It is known to whoever has the files.',
+  mend: 'A secret in a file of its own; user default off.',
+  source: 'ACLLoadFromFile, ACLCreateDefaultUser',
+  unplayed: 'needs-an-intruder',
+  find: (site) => {
+    for (const server of site.draft.redis) {
+      const { users, requirepass } = server.node.config;
+      const open =
+        users.length > 1 && isUnnamed(server) ? users.find(({ name }) => name === DEFAULT_USER) : undefined;
+      if (open?.isOn && open.isOpen) {
+        const message = `The ACL file of ${nameOf(server)} does not name the user default, who then may do everything without a password.`;
+        return [
+          {
+            at: lineOf(server, 'aclfile'),
+            severity: 'warning',
+            message,
+            mend: 'add the line: user default off',
+          },
+        ];
+      }
+      const passwords = [requirepass, ...users.flatMap((user) => user.passwords)].filter(
+        (word) => word !== '',
+      );
+      const at = passwords
+        .map((word) => placeOf(site, word, lineOf(server, 'requirepass', 'aclfile')))
+        .find((place) => place !== null);
+      if (at != null) return [{ at, message: 'The password stands in plain text in the files.' }];
+    }
+    return [];
+  },
+};

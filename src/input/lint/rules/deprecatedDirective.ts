@@ -1,0 +1,29 @@
+import { isFrom } from '../../../domain/deployment/versions.ts';
+import type { UnplayedRule } from '../rule.ts';
+
+const OLD = /^slaveof$|slave/;
+
+export const deprecatedDirective: UnplayedRule = {
+  id: 'deprecated-directive',
+  severity: 'note',
+  when: 'A line has the name that a directive had before Redis 5.',
+  costs: 'It works, until a version comes that has forgotten it.',
+  mend: 'The name with replica in it.',
+  source: 'The table of directives of Redis 7, where the old names are aliases',
+  unplayed: 'harmless',
+  find: ({ draft }) => {
+    for (const { node, places } of draft.redis) {
+      for (const { at, words } of places.values()) {
+        const name = words[0]!.text.toLowerCase();
+        if (!OLD.test(name) || !isFrom(node.server, '5.0')) continue;
+        return [
+          {
+            at,
+            message: `${name} is called ${name.replace('slaveof', 'replicaof').replace('slave', 'replica')} since Redis 5.`,
+          },
+        ];
+      }
+    }
+    return [];
+  },
+};

@@ -1,0 +1,28 @@
+import { list } from '../../../util/text/numbers.ts';
+import { fenceFor } from '../edits.ts';
+import type { PlayedRule } from '../rule.ts';
+import { lineOf, nameOf } from '../site.ts';
+
+export const minReplicasMasterOnly: PlayedRule = {
+  id: 'min-replicas-master-only',
+  severity: 'warning',
+  when: 'min-replicas-to-write stands on the first master, and on no replica.',
+  costs: 'After the first failover nothing keeps a master that is cut off from taking writes.',
+  mend: 'The same two lines on all nodes.',
+  source: 'refreshGoodSlavesCount; R-MINREP-9',
+  find: ({ groups }) =>
+    groups.flatMap((group) => {
+      const { master, replicas } = group;
+      const bare = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
+      if (master.node.config.minReplicasToWrite === 0 || bare.length === 0) return [];
+      const message = `min-replicas-to-write is missing on ${list(bare.map(nameOf))}: after a failover nothing keeps a master that is cut off from taking writes.`;
+      return [
+        {
+          at: lineOf(master, 'min-replicas-to-write'),
+          message,
+          edits: fenceFor(bare),
+          fault: { outage: 'new-master-cut-off', group, heirs: bare.map(nameOf) },
+        },
+      ];
+    }),
+};

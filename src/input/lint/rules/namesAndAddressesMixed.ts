@@ -1,0 +1,30 @@
+import { isNumeric } from '../../../../models/network/address.ts';
+import { resolvesOnce } from '../../../domain/deployment/versions.ts';
+import { setting } from '../../../util/text/numbers.ts';
+import type { UnplayedRule } from '../rule.ts';
+import { lineOf, nameOf } from '../site.ts';
+
+export const namesAndAddressesMixed: UnplayedRule = {
+  id: 'names-and-addresses-mixed',
+  severity: 'note',
+  when: 'Replicas follow a name, and the Sentinels know the address.',
+  costs:
+    'With the first INFO after failover-timeout the Sentinels point the replicas at the address, which cuts off their clients once.',
+  mend: 'One of the two everywhere.',
+  source: 'sentinelRefreshInstanceInfo; S-ROLE-6',
+  unplayed: 'harmless',
+  find: ({ groups }) =>
+    groups.flatMap(({ replicas, watchers }) => {
+      const named = replicas.find(
+        ({ node }) => node.config.replicaof !== null && !isNumeric(node.config.replicaof.host),
+      );
+      const blind = watchers.find(
+        ({ sentinel, master }) =>
+          !sentinel.node.config.resolveHostnames &&
+          (isNumeric(master.host) || resolvesOnce(sentinel.node.server)),
+      );
+      if (named === undefined || blind === undefined) return [];
+      const message = `${nameOf(named)} follows a name, the Sentinels know an address: with the first INFO after ${setting(blind.master.failoverTimeoutMs)}, which they ask for every 10 s, they re-point the replicas, and that cuts off their clients once.`;
+      return [{ at: lineOf(named, 'replicaof'), message }];
+    }),
+};

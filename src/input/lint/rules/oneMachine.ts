@@ -1,0 +1,42 @@
+import { startOf } from '../../../util/parsing/problems.ts';
+import type { Place } from '../../compose/placing.ts';
+import { isForSwarm } from '../../compose/reading/swarm.ts';
+import type { PlayedRule } from '../rule.ts';
+import type { Site } from '../site.ts';
+
+/** The container that has every server and every Sentinel; null: there are several. */
+function onlyContainer({ compose, draft }: Site): string | null {
+  const places = new Set([...(compose?.origins.values() ?? [])].map(({ place }) => place.name));
+  return places.size === 1 && draft.redis.length > 1 && draft.sentinels.length > 0 ? [...places][0]! : null;
+}
+
+export const oneMachine: PlayedRule = {
+  id: 'one-machine',
+  severity: 'note',
+  when: 'All nodes are on one machine, as always with Docker Compose alone.',
+  costs: 'The machine fails, and with it every Redis and every Sentinel.',
+  mend: 'Nodes and Sentinels on three machines.',
+  source: 'Redis documentation, "Example Sentinel deployments"',
+  find: (site) => {
+    const {
+      compose,
+      boxes,
+      draft,
+      groups: [group],
+    } = site;
+    if (compose === null || boxes.size > 0) return [];
+    // A swarm has several machines.
+    const isElsewhere = ({ machine, service }: Place) => machine !== undefined || isForSwarm(service.yaml);
+    if ([...compose.origins.values()].some(({ place }) => isElsewhere(place))) return [];
+    const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? startOf(draft.file);
+    const fault = { outage: 'reboot', group } as const;
+    const container = onlyContainer(site);
+    if (container === null) {
+      const message =
+        'All nodes and all Sentinels are on one machine: it fails, and nobody is left to take over.';
+      return [{ at, fault, message }];
+    }
+    const message = `All nodes and all Sentinels are in one container, ${container}: it stops, and nobody is left to take over.`;
+    return [{ at, fault, message, severity: 'warning' }];
+  },
+};

@@ -1,0 +1,32 @@
+import { inWords } from '../../../util/text/numbers.ts';
+import type { Hit, UnplayedRule } from '../rule.ts';
+import { nameOf, type Site, type Watch } from '../site.ts';
+
+/** Without what stands beside the compose files alone. */
+function hitOf({ compose }: Site, { watchers }: Watch): Hit | null {
+  const services = new Set(
+    watchers.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.place.service ?? []),
+  );
+  const scaled = [...services].filter(({ scale, count }) => scale !== undefined && scale.count === count);
+  const [first] = scaled;
+  const plain = watchers.length - scaled.reduce((sum, { count }) => sum + count - 1, 0);
+  const quorum = Math.max(...watchers.map(({ master }) => master.quorum));
+  if (first === undefined || plain >= quorum || watchers.length < quorum) return null;
+  const started = `${inWords(plain)} of ${inWords(watchers.length)} Sentinels`;
+  const options = scaled.map(({ name, count }) => `--scale ${name}=${count}`).join(' ');
+  return {
+    at: first.scale!.at,
+    message: `A plain docker compose up starts ${started}, and quorum ${quorum} needs ${inWords(quorum)}: without ${options} nobody takes over.`,
+  };
+}
+
+export const scaledByHand: UnplayedRule = {
+  id: 'scaled-by-hand',
+  severity: 'warning',
+  when: 'The compose file starts fewer Sentinels than the quorum; a README or a script adds the others with --scale.',
+  costs: 'Whoever types docker compose up has no failover: it stops those that are more than one, too.',
+  mend: 'deploy: { replicas: 3 } for the service of the Sentinels, in the compose file.',
+  source: 'Docker documentation, "docker compose up"',
+  unplayed: 'outside-of-redis',
+  find: (site) => site.watches.flatMap((watch) => hitOf(site, watch) ?? []),
+};

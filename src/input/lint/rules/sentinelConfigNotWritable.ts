@@ -1,0 +1,39 @@
+import { list } from '../../../util/text/numbers.ts';
+import { agreedBy } from '../fault.ts';
+import { keptBy, type Loss } from '../rewriting.ts';
+import type { PlayedHit, PlayedRule, Severity } from '../rule.ts';
+import { nameOf } from '../site.ts';
+
+export const sentinelConfigNotWritable: PlayedRule = {
+  id: 'sentinel-config-not-writable',
+  severity: 'error',
+  when: 'A Sentinel may not write its configuration file: it is mounted read-only, or belongs to another user.',
+  costs: 'The Sentinel exits at its start.',
+  mend: 'Mount a folder that it may write, and copy a template there at the first start.',
+  source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
+  find: (site) => {
+    const files = site.draft.sentinels.map((sentinel) => ({ sentinel, ...keptBy(site, sentinel) }));
+    const told = (loss: Loss, severity: Severity, why: string): PlayedHit[] => {
+      const refused = files.filter((file) => file.loss === loss);
+      if (refused.length === 0) return [];
+      const names = refused.map(({ sentinel }) => nameOf(sentinel));
+      const exits = refused.length === 1 ? 'exits at its start' : 'exit at their start';
+      return [
+        {
+          at: refused[0]!.at,
+          severity,
+          message: `${why}, and a Sentinel must write its file: ${list(names)} ${exits}.`,
+          fault: { ...agreedBy(site.groups[0], names), ...(loss === 'not-owned' ? { useless: names } : {}) },
+        },
+      ];
+    };
+    return [
+      ...told('read-only', 'error', 'The file is mounted read-only'),
+      ...told(
+        'not-owned',
+        'warning',
+        'On Linux the file belongs to another user than redis, as whom the image runs redis-server',
+      ),
+    ];
+  },
+};

@@ -1,0 +1,59 @@
+import type { RedisConfig } from '../../../../models/redis/config.ts';
+import { list } from '../../../util/text/numbers.ts';
+import type { Fault } from '../fault.ts';
+import type { PlayedRule } from '../rule.ts';
+import { lineOf, nameOf } from '../site.ts';
+
+interface Setting {
+  readonly directive: string;
+  /** Whether a restart of the next master shows it. */
+  readonly isAboutRestarts?: true;
+  readonly isMissing: (master: RedisConfig, replica: RedisConfig) => boolean;
+}
+
+const SETTINGS: readonly Setting[] = [
+  {
+    directive: 'appendonly',
+    isAboutRestarts: true,
+    isMissing: (master, replica) => master.appendonly && !replica.appendonly,
+  },
+  {
+    directive: 'save',
+    isAboutRestarts: true,
+    isMissing: (master, replica) =>
+      !replica.appendonly && master.save.length > 0 && replica.save.length === 0,
+  },
+  {
+    directive: 'maxmemory',
+    isMissing: (master, replica) => master.maxmemoryBytes > 0 && replica.maxmemoryBytes === 0,
+  },
+  {
+    directive: 'maxmemory-policy',
+    isMissing: (master, replica) =>
+      replica.maxmemoryBytes > 0 &&
+      master.maxmemoryBytes > 0 &&
+      master.maxmemoryPolicy !== replica.maxmemoryPolicy,
+  },
+];
+
+export const settingsOnMasterOnly: PlayedRule = {
+  id: 'settings-on-master-only',
+  severity: 'warning',
+  when: 'The first master has a setting that the next one lacks: appendonly, save, maxmemory or its policy.',
+  costs: 'After a failover a crash loses up to an hour of writes, or memory has no limit.',
+  mend: 'The same lines on all nodes.',
+  source: 'Settings are not replicated',
+  find: ({ groups }) =>
+    groups.flatMap((group) =>
+      SETTINGS.flatMap(({ directive, isMissing, isAboutRestarts }) => {
+        const { master, replicas } = group;
+        const bare = replicas.filter(({ node }) => isMissing(master.node.config, node.config));
+        if (bare.length === 0) return [];
+        const message = `Only ${nameOf(master)} has ${directive}: after a failover it is gone, as ${list(bare.map(nameOf))} ${bare.length === 1 ? 'lacks' : 'lack'} it.`;
+        const fault: Fault | null = isAboutRestarts
+          ? { outage: 'new-master-forgets', group, heirs: bare.map(nameOf) }
+          : null;
+        return [{ at: lineOf(master, directive), message, fault }];
+      }),
+    ),
+};

@@ -1,0 +1,28 @@
+import { child } from '../../../util/parsing/yamlTree.ts';
+import type { UnplayedRule } from '../rule.ts';
+
+export const versionNotPinned: UnplayedRule = {
+  id: 'version-not-pinned',
+  severity: 'note',
+  when: 'The image of a node has no version.',
+  costs: 'The next pull may bring another major version, on one node only.',
+  mend: 'A version in the tag, at least the minor one: redis:7.2.',
+  source: 'latest and alpine name the newest image',
+  unplayed: 'outside-of-redis',
+  find: ({ compose }) => {
+    const loose = [...(compose?.origins.values() ?? [])].filter(
+      ({ image }) =>
+        image.server !== null && image.server.version.length === 0 && !image.name.includes('@sha256:'),
+    );
+    const [first] = loose;
+    if (first === undefined) return [];
+    const { service } = first.place;
+    const at = child(service.yaml, 'image')?.at ?? service.at;
+    return [
+      {
+        at,
+        message: `${first.image.name} may be another major version after the next pull, on one node only.`,
+      },
+    ];
+  },
+};

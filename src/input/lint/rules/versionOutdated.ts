@@ -1,0 +1,25 @@
+import { isFrom } from '../../../domain/deployment/versions.ts';
+import { child } from '../../../util/parsing/yamlTree.ts';
+import type { UnplayedRule } from '../rule.ts';
+
+export const versionOutdated: UnplayedRule = {
+  id: 'version-outdated',
+  severity: 'warning',
+  when: 'Redis before 6.2; or an image of bitnami with a version, which Docker Hub no longer has.',
+  costs: 'No security fixes; or a new machine cannot pull the image.',
+  mend: 'A current official image.',
+  source: "Redis release notes; bitnami's announcement of August 2025",
+  unplayed: 'outside-of-redis',
+  find: ({ compose }) => {
+    for (const { image, place } of compose?.origins.values() ?? []) {
+      if (image.server === null) continue;
+      const at = child(place.service.yaml, 'image')?.at ?? place.service.at;
+      const isGone = /^(?:docker\.io\/)?bitnami\//.test(image.name) && image.server.version.length > 0;
+      if (isGone)
+        return [{ at, message: `Docker Hub no longer has ${image.name}: a new machine cannot pull it.` }];
+      if (!isFrom(image.server, '6.2'))
+        return [{ at, message: `${image.name} gets no security fixes any more.` }];
+    }
+    return [];
+  },
+};

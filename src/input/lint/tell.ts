@@ -1,0 +1,62 @@
+/** What whoever simulates a deployment should know before he looks at a run: the rules that decide how it goes. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
+import { addError, addWarning } from '../../util/parsing/problems.ts';
+import { find } from './find.ts';
+import type { Rule } from './rule.ts';
+import { commandRenamed } from './rules/commandRenamed.ts';
+import { folderNotWritable } from './rules/folderNotWritable.ts';
+import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
+import { minReplicasMasterOnly } from './rules/minReplicasMasterOnly.ts';
+import { missingAuthPass } from './rules/missingAuthPass.ts';
+import { oneMachine } from './rules/oneMachine.ts';
+import { passwordsDiffer } from './rules/passwordsDiffer.ts';
+import { quorumUnreachable } from './rules/quorumUnreachable.ts';
+import { replicaUnusable } from './rules/replicaUnusable.ts';
+import { rolesNotKept } from './rules/rolesNotKept.ts';
+import { scaledByHand } from './rules/scaledByHand.ts';
+import { scriptNotExecutable } from './rules/scriptNotExecutable.ts';
+import { sentinelConfigNotWritable } from './rules/sentinelConfigNotWritable.ts';
+import { sentinelConfigShared } from './rules/sentinelConfigShared.ts';
+import { sentinelStateLost } from './rules/sentinelStateLost.ts';
+import { sentinelsClosed } from './rules/sentinelsClosed.ts';
+import { tlsOneSided } from './rules/tlsOneSided.ts';
+import { type Compose, siteOf } from './site.ts';
+
+const RULES: readonly Rule[] = [
+  sentinelConfigNotWritable,
+  folderNotWritable,
+  scriptNotExecutable,
+  quorumUnreachable,
+  scaledByHand,
+  sentinelsClosed,
+  missingAuthPass,
+  commandRenamed,
+  tlsOneSided,
+  passwordsDiffer,
+  replicaUnusable,
+  sentinelConfigShared,
+  masterWithoutMasterauth,
+  rolesNotKept,
+  sentinelStateLost,
+  minReplicasMasterOnly,
+  oneMachine,
+];
+
+/** What no run would show: the Sentinels end, or nobody understands anybody, as here all speak the same language. */
+const FATAL: readonly Rule[] = [sentinelConfigNotWritable, tlsOneSided];
+
+/** Adds them to the problems of the draft. Only what keeps the simulation from starting is an error there. */
+export function tellFindings(
+  draft: DeploymentDraft,
+  boxes: Deployment['boxes'],
+  compose: Compose | null,
+): void {
+  const { findings } = find(siteOf({ ...draft, problems: [] }, boxes, compose), RULES);
+  for (const { rule, severity, at, message, mend } of findings) {
+    if (severity === 'note') continue;
+    const isFatal = severity === 'error' && FATAL.includes(rule);
+    const add = isFatal ? addError : addWarning;
+    add(draft.problems, at, `${message.replace(/\.$/, '')} (${rule.id})`, { hint: mend, rule: rule.id });
+  }
+}

@@ -1,0 +1,223 @@
+/** Reads a scenario file: YAML → schema → names and targets, with every error at its place in the file. */
+
+import { basename, dirname } from 'node:path';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { Reading } from '../../domain/deployment/reading.ts';
+import { readClientNames, readClients } from '../../domain/scenario/clients.ts';
+import { durationUs, readNetwork } from '../../domain/scenario/conditions.ts';
+import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
+import { readExpectations } from '../../domain/scenario/expectations.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { outlineSchema } from '../../domain/scenario/schema.ts';
+import type { Names } from '../../domain/scenario/targets.ts';
+import { readTimeline } from '../../domain/scenario/timeline.ts';
+import { InputError } from '../../util/parsing/diagnostic.ts';
+import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { pathFrom, pathKind, readYamlText } from '../../util/parsing/source.ts';
+import { check } from '../../util/parsing/validate.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  readYaml,
+  toPlain,
+  type YamlMapping,
+  type YamlNode,
+} from '../../util/parsing/yamlTree.ts';
+import { parseDurationRange } from '../../util/text/durations.ts';
+import { isDeployment, loadDeployment } from './loadDeployment.ts';
+import { readTopology } from './topology.ts';
+import { refuseOtherFile, refuseWrongPath } from './wrongFile.ts';
+
+const SHORTEST_US = 60_000_000;
+const AFTER_LAST_ENTRY_US = 30_000_000;
+
+function readSource(path: string): string {
+  const opened = readYamlText(path);
+  if ('text' in opened) return opened.text;
+  const problems: Problems = [];
+  addError(problems, startOf(path), opened.error, {
+    expected: 'a readable text file of at most 1 MiB',
+    hint: opened.hint,
+  });
+  throw inputError(problems);
+}
+
+function stem(file: string): string {
+  return basename(file).replace(/\.[^.]*$/, '') || 'scenario';
+}
+
+/** What is said beside the path of a deployment. */
+export function readingOf(node: YamlNode, from: string): Reading {
+  const texts = (key: string) =>
+    entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
+  return {
+    file: itemsOf(child(node, 'file')).map((item) => pathFrom(from, String(toPlain(item)))),
+    set: texts('set').map(([key, value]) => ({ key, value })),
+    hosts: new Map(texts('hosts')),
+    change: texts('change').map(([name, value]) => ({ name, value })),
+  };
+}
+
+/** A deployment in a file of its own, with what is said beside its path; its errors join those of the scenario. */
+function loadNamed(node: YamlNode, file: string, problems: Problems): Deployment | null {
+  const from = dirname(file);
+  const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
+  const full = pathFrom(from, path);
+  if (pathKind(full) === 'missing') {
+    addError(
+      problems,
+      child(node, 'path')?.at ?? node.at,
+      `cannot read the deployment: No such file or directory`,
+      {
+        found: path,
+        expected: 'a docker-compose.yml or its folder, relative to this file',
+      },
+    );
+    return null;
+  }
+  try {
+    return loadDeployment(full, { ...readingOf(node, from), sentinelsOptional: true });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    problems.push(...error.diagnostics);
+    return null;
+  }
+}
+
+function readDeployment(root: YamlNode, name: string, problems: Problems): Deployment | null {
+  const deployment = child(root, 'deployment');
+  const topology = child(root, 'topology');
+  if (deployment !== undefined && topology !== undefined) {
+    addError(problems, deployment.at, 'a scenario has either a deployment or a topology, not both', {
+      expected: 'deployment or topology',
+    });
+    return null;
+  }
+  if (topology !== undefined) return readTopology(topology, name, problems);
+  if (deployment !== undefined) return loadNamed(deployment, root.at.file, problems);
+  addError(problems, root.at, 'the scenario has no deployment and no topology', {
+    expected: 'deployment: <path>, or topology: with redis and sentinels',
+  });
+  return null;
+}
+
+function endOf(entry: TimelineEntry): number {
+  const forUs = 'forUs' in entry.verb ? entry.verb.forUs : null;
+  return entry.atUs + (forUs ?? 0);
+}
+
+/** The last entry's end and 30 s more, at least a minute. */
+function defaultDuration(timeline: readonly TimelineEntry[]): number {
+  return Math.max(SHORTEST_US, ...timeline.map((entry) => endOf(entry) + AFTER_LAST_ENTRY_US));
+}
+
+/** What happens, and for how long. */
+export type Course = Pick<Scenario, 'timeline' | 'durationUs'>;
+
+function readCourse(root: YamlNode, names: Names): Course {
+  const timeline = readTimeline(child(root, 'timeline'), names);
+  return { timeline, durationUs: durationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
+}
+
+function readParts(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
+  const clients = readClientNames(child(root, 'clients'), { deployment, problems });
+  const names: Names = { deployment, clients, problems };
+  const dataset = child(root, 'dataset');
+  return {
+    name,
+    about: childText(root, 'about') ?? '',
+    deployment,
+    ...(childText(root, 'failoverTest') === 'true' ? { failoverTest: true as const } : {}),
+    network: readNetwork(child(root, 'network'), names),
+    dataset: {
+      keys: Number(childText(dataset, 'keys') ?? 0),
+      valueBytes: Number(childText(dataset, 'valueBytes') ?? DEFAULT_VALUE_BYTES),
+    },
+    settleUs: parseDurationRange(childText(root, 'settle') ?? '') ?? DEFAULT_SETTLE_US,
+    clients: readClients(child(root, 'clients'), names),
+    ...readCourse(root, names),
+    expect: readExpectations(child(root, 'expect'), names),
+  };
+}
+
+/** The parts of the file whose shape is right; null when what all the others refer to is not among them. */
+function soundParts(root: YamlMapping, problems: Problems): YamlMapping | null {
+  check(outlineSchema(), root, problems);
+  const failing =
+    outlineSchema()
+      .safeParse(toPlain(root))
+      .error?.issues.map(({ path }) => path[0]) ?? [];
+  if (failing.includes('topology') || failing.includes('deployment')) return null;
+  return { ...root, entries: new Map([...root.entries].filter(([key]) => !failing.includes(key))) };
+}
+
+function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
+  if (root.kind === 'mapping') return root;
+  addError(problems, root.at, 'the file is no scenario', {
+    found: root.kind === 'scalar' ? root.text : 'a list',
+    expected: 'a mapping with deployment or topology',
+  });
+  throw inputError(problems);
+}
+
+function readScenario(document: YamlNode, file: string, problems: Problems): Scenario {
+  const root = mappingOf(document, problems);
+  const name = childText(root, 'name') ?? stem(file);
+  const sound = soundParts(root, problems);
+  const deployment = sound === null ? null : readDeployment(sound, name, problems);
+  // Without a deployment every target would be unknown: only its own errors are worth showing.
+  if (deployment === null) throw inputError(problems);
+  const scenario = readParts(sound!, name, deployment, problems);
+  throwErrors(problems);
+  return scenario;
+}
+
+/** Reads a scenario from its text; `file` is where it stands, for messages and relative paths. */
+export function parseScenario(text: string, file: string): Scenario {
+  const problems: Problems = [];
+  const root = readYaml(text, file, problems);
+  throwErrors(problems);
+  return readScenario(root!, file, problems);
+}
+
+/** Reads a scenario file. Throws an {@link InputError} with all that is wrong. */
+export function loadScenario(path: string): Scenario {
+  return parseScenario(readSource(path), path);
+}
+
+/** What happens in a scenario file, to others than its own deployment. Throws an {@link InputError} for a file that is no scenario. */
+export function loadCourse(path: string, names: Names): Course {
+  const problems: Problems = [];
+  const root = readYaml(readSource(path), path, problems);
+  throwErrors(problems);
+  const mapping = mappingOf(root!, problems);
+  return readCourse(soundParts(mapping, names.problems) ?? mapping, names);
+}
+
+/** What a path that may be either turned out to be. */
+export type Loaded =
+  | { readonly kind: 'scenario'; readonly scenario: Scenario }
+  | { readonly kind: 'deployment'; readonly deployment: Deployment };
+
+/** It has more than a name, and nothing of that is a scenario's or a deployment's. */
+function isOther(root: YamlNode): boolean {
+  const keys = entriesOf(root).flatMap(([key]) => (key === 'name' ? [] : key));
+  return keys.length > 0 && !isDeployment(root) && !keys.some((key) => key in outlineSchema().shape);
+}
+
+/** A folder is a deployment; a file is one when it is of Docker Compose or of a Helm chart, otherwise it is a scenario. */
+export function loadScenarioOrDeployment(path: string, reading: Reading = {}): Loaded {
+  if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, reading) };
+  refuseWrongPath(path);
+  const text = readSource(path);
+  const problems: Problems = [];
+  const root = readYaml(text, path, problems);
+  throwErrors(problems);
+  if (isOther(root!)) refuseOtherFile(path);
+  if (isDeployment(root!) && child(root!, 'topology') === undefined) {
+    return { kind: 'deployment', deployment: loadDeployment(path, reading) };
+  }
+  return { kind: 'scenario', scenario: readScenario(root!, path, problems) };
+}

@@ -1,0 +1,54 @@
+/** Files that people name by mistake: told in one sentence, before a reader of YAML complains of each line. */
+import { dirname, extname, join } from 'node:path';
+import { addError, inputError, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
+import { readYaml } from '../../util/parsing/yamlTree.ts';
+import { usualFile } from '../compose/reading/findFiles.ts';
+
+const EXPECTED = 'a docker-compose file, a folder with one, or a scenario file';
+const FOLDERS_MAX = 200;
+const YAML = /^\.(?:ya?ml|json)$/i;
+
+function refuse(path: string, message: string, hint: string): never {
+  const problems: Problems = [];
+  addError(problems, startOf(path), message, { expected: EXPECTED, hint });
+  throw inputError(problems);
+}
+
+/** The compose file that is there in place of one that is not. */
+function meantInstead(path: string): string {
+  const folder = dirname(path);
+  if (pathKind(folder) !== 'folder') return `there is no folder ${folder}`;
+  if (!YAML.test(extname(path))) return '';
+  const below = listFolder(folder)
+    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
+    .slice(0, FOLDERS_MAX)
+    .map((name) => join(folder, name));
+  const [file] = [folder, ...below].flatMap((each) => usualFile(each) ?? []);
+  return file === undefined ? '' : `there is ${file}`;
+}
+
+function hintFor(path: string): string {
+  const folder = dirname(path);
+  if (extname(path) === '.conf') return `name the folder that has the files of all servers and Sentinels`;
+  const file = usualFile(folder);
+  return file === undefined ? '' : `did you mean ${file}?`;
+}
+
+export function refuseOtherFile(path: string): never {
+  return refuse(path, 'the file is neither a docker-compose file nor a scenario', hintFor(path));
+}
+
+/** Leaves to others what is wrong in a file that may be meant. */
+export function refuseWrongPath(path: string): void {
+  const kind = pathKind(path);
+  const opened = kind === 'folder' ? null : readYamlText(path);
+  if (opened === null) return;
+  if ('error' in opened) {
+    if (kind === 'missing') refuse(path, opened.error, opened.hint || meantInstead(path));
+    return;
+  }
+  if (YAML.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
+  const problems: Problems = [];
+  if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0) refuseOtherFile(path);
+}

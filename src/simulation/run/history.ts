@@ -1,0 +1,28 @@
+/** What the losses of a simulated run are judged by. */
+import type { History } from '../../domain/document/lostWrites.ts';
+import { parseInstance } from '../../domain/document/payload.ts';
+import type { RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
+import { notedIn } from './addresses.ts';
+import type { Cluster } from './cluster.ts';
+import { groupOf, runningRedis } from './roles.ts';
+
+export function historyOf(
+  cluster: Cluster,
+  zeroUs: number,
+  { events, actions }: Pick<RunDocument, 'events' | 'actions'>,
+  master: string,
+): History {
+  const groups = groupOf(cluster);
+  const servers = [...groups.keys()].filter((name) => groups.get(name) === groups.get(master));
+  // Who is promoted elsewhere has nothing to do with it.
+  const own = servers.length === groups.size ? events : events.filter((event) => concerns(event, servers));
+  const evicted = runningRedis(cluster)
+    .map(({ state }) => state.evicted)
+    .filter((keys) => keys.size > 0);
+  const isEvicted = (key: string) => evicted.some((keys) => keys.has(key));
+  return { events: own, actions, zeroUs, nodeNoted: notedIn(cluster), isEvicted, servers, master };
+}
+
+function concerns({ node, message }: RunEvent, servers: readonly string[]): boolean {
+  return servers.includes(node) || servers.includes(parseInstance(message).host);
+}

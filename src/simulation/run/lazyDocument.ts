@@ -1,0 +1,166 @@
+/** What a run says. */
+import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { measureClient } from '../../domain/document/clients.ts';
+import { failoversOf } from '../../domain/document/failovers.ts';
+import { countedByReason } from '../../domain/document/lostWrites.ts';
+import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { memoize } from '../../util/memoize.ts';
+import { VERSION } from '../../util/version.ts';
+import { nodeAt } from './addresses.ts';
+import type { Cluster } from './cluster.ts';
+import { judgeExpectations } from './expectations.ts';
+import { finalViews } from './finalViews.ts';
+import { lossesOf, recordsOf } from './losses.ts';
+import { type Naming, toRunEvents } from './recorder.ts';
+import { processOf } from './roles.ts';
+import { clientStartUs, type Stage } from './stage.ts';
+import type { Timeline } from './timeline.ts';
+
+/** The run document of a play up to now, each part worked out when it is first read. */
+export class LazyDocument implements RunDocument {
+  readonly schema = 'sentinelsim/run/1';
+  readonly source = `sentinelsim ${VERSION}`;
+  readonly #stage: Stage;
+  readonly #timeline: Timeline;
+  #told: ReturnType<typeof toRunEvents> | null = null;
+  #startUp: readonly RunEvent[] | null = null;
+  #actions: RunAction[] | null = null;
+  #failovers: RunDocument['failovers'] | null = null;
+  #clients: RunClient[] | null = null;
+  #final: RunDocument['final'] | null = null;
+
+  constructor(stage: Stage, timeline: Timeline) {
+    this.#stage = stage;
+    this.#timeline = timeline;
+  }
+
+  get #scenario(): Scenario {
+    return this.#stage.cluster.scenario;
+  }
+
+  get scenario(): string {
+    return this.#scenario.name;
+  }
+
+  get about(): string {
+    return this.#scenario.about;
+  }
+
+  get seed(): number {
+    return this.#stage.seed;
+  }
+
+  get durationMs(): number {
+    const { cluster, zeroUs } = this.#stage;
+    return (cluster.world.nowUs - zeroUs) / 1000;
+  }
+
+  get #allEvents(): ReturnType<typeof toRunEvents> {
+    const { cluster, recorder, zeroUs } = this.#stage;
+    this.#told ??= toRunEvents(recorder.announcements, namingOf(cluster), zeroUs);
+    return this.#told;
+  }
+
+  get startUp(): readonly RunEvent[] {
+    this.#startUp ??= this.#allEvents.startUp();
+    return this.#startUp;
+  }
+
+  get events(): readonly RunEvent[] {
+    return this.#allEvents.events;
+  }
+
+  get actions(): readonly RunAction[] {
+    this.#actions ??= this.#timeline.actions();
+    return this.#actions;
+  }
+
+  get failovers(): RunDocument['failovers'] {
+    this.#failovers ??= failoversOf(
+      this.events,
+      this.#scenario.deployment.sentinels.map(({ name }) => name),
+    );
+    return this.#failovers;
+  }
+
+  get clients(): readonly RunClient[] {
+    this.#clients ??= measureClients(this.#stage, this);
+    return this.#clients;
+  }
+
+  get final(): RunDocument['final'] {
+    this.#final ??= finalViews(this.#stage.cluster);
+    return this.#final;
+  }
+
+  get expectations(): RunDocument['expectations'] {
+    return judgeExpectations(this.#scenario.expect, this);
+  }
+
+  get unmodelled(): string[] {
+    return unmodelledOf(this.#scenario);
+  }
+
+  /** All of it, as plain data. */
+  toPlain(): RunDocument {
+    return {
+      schema: this.schema,
+      scenario: this.scenario,
+      about: this.about,
+      seed: this.seed,
+      source: this.source,
+      durationMs: this.durationMs,
+      startUp: this.startUp,
+      events: this.events,
+      actions: this.actions,
+      failovers: this.failovers,
+      clients: this.clients,
+      final: this.final,
+      expectations: this.expectations,
+      unmodelled: this.unmodelled,
+    };
+  }
+}
+
+const recurringIn = memoize((_: Scenario) => new Map<string, string>());
+
+/** Sentinels that announce host names call a master by the one that they were given. */
+function haveOtherNames({ aliases, sentinels }: Deployment): boolean {
+  return sentinels.some(({ config }) => config.masters.some(({ host }) => aliases.has(host)));
+}
+
+/** Everything that appears in messages as an address or an id, with the name of its node. */
+export function namingOf(cluster: Cluster): Naming {
+  const { deployment } = cluster.scenario;
+  const isFlat = cluster.world.plan.routes === undefined;
+  const names = new Map(isFlat ? cluster.nameByAddress : []);
+  for (const { name } of deployment.sentinels) {
+    const { state, disk } = processOf(cluster, name);
+    // Who cannot write its file has an id in memory alone.
+    for (const id of [(disk as SentinelDisk).saved?.myId, (state as SentinelState | null)?.myId])
+      if (id !== undefined) names.set(id, name);
+  }
+  if (isFlat && !haveOtherNames(deployment)) return { names, recurring: recurringIn(cluster.scenario) };
+  return { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
+}
+
+function measureClients(stage: Stage, said: Pick<RunDocument, 'events' | 'actions'>): RunClient[] {
+  const { cluster, zeroUs } = stage;
+  const { world, scenario } = cluster;
+  const recordsOfEach = scenario.clients.map((client) => recordsOf(cluster, client));
+  const all = recordsOfEach.flat();
+  return scenario.clients.flatMap((client, place) => {
+    const records = recordsOfEach[place]!;
+    if (records.length === 0) return [];
+    const lost = lossesOf(cluster, zeroUs, said, client);
+    const times = { zeroUs, startUs: clientStartUs(stage, client), endUs: world.nowUs };
+    return [measureClient(records, lost === null ? null : countedByReason(lost), times, all)];
+  });
+}
+
+function unmodelledOf(scenario: Scenario): string[] {
+  const notes = scenario.deployment.notes.filter(({ severity }) => severity === 'note');
+  return [...new Set(notes.map(({ message }) => message))];
+}

@@ -1,0 +1,137 @@
+/** The argument specification: what can be typed, checked and turned into a request. */
+import { Option } from 'commander';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import { VERSION } from '../../../util/version.ts';
+import { UsageError } from '../usageError.ts';
+import { type AlertsRequest, registerAlerts } from './alertsArguments.ts';
+import { type CheckRequest, registerCheck } from './checkArguments.ts';
+import { type CompareRequest, registerCompare } from './compareArguments.ts';
+import {
+  type Asked,
+  addClientOption,
+  addDeploymentOptions,
+  labFault,
+  targetIn,
+} from './deploymentOptions.ts';
+import { type ExplainRequest, registerExplain } from './explainArguments.ts';
+import { type ExploreRequest, registerExplore } from './exploreArguments.ts';
+import { type ImportRequest, registerImport } from './importArguments.ts';
+import { type LabRequest, registerLab } from './labArguments.ts';
+import { GREATEST_SEED, readRuns, wholeNumber } from './numbers.ts';
+import { quietProgram } from './quietProgram.ts';
+import { type RehearseRequest, registerRehearse, scriptArguments } from './rehearseArguments.ts';
+import { registerShell, type ShellRequest } from './shellArguments.ts';
+import { registerSurvive, type SurviveRequest } from './surviveArguments.ts';
+import { registerTest, type TestRequest } from './testArguments.ts';
+import { registerWorker, type WorkerRequest } from './workerArguments.ts';
+
+/** What was typed, as of every command: options that were not are left out. */
+export interface RunRequest extends Reading, Asked {
+  readonly command: 'run';
+  readonly target: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly json?: true;
+  /** File for one run document a line. */
+  readonly out?: string;
+  readonly quiet?: true;
+  /** Then show the run in the browser. */
+  readonly lab?: true;
+  /** Print these instead of the account. */
+  readonly trace?: 'messages';
+  /** False when `--no-color` was given. */
+  readonly color: boolean;
+}
+
+/** Text to print and nothing else to do: help or the version. */
+export interface TextRequest {
+  readonly command: 'text';
+  readonly text: string;
+}
+
+export type Request =
+  | RunRequest
+  | CheckRequest
+  | CompareRequest
+  | ImportRequest
+  | ExplainRequest
+  | LabRequest
+  | ShellRequest
+  | TestRequest
+  | SurviveRequest
+  | ExploreRequest
+  | AlertsRequest
+  | WorkerRequest
+  | RehearseRequest
+  | TextRequest;
+
+const EXAMPLES = `
+Examples:
+  sentinelsim run examples/redis-ha                  the failover test of a docker-compose deployment
+  sentinelsim run scenario.yaml --seed 7             one scenario, another seed
+  sentinelsim run scenario.yaml --runs 200           200 seeds, with the distribution of the downtime
+  sentinelsim run scenario.yaml --json | jq .failovers
+
+Exit status: 0 all expectations hold, 1 one does not, 2 bad input, 70 an error of sentinelsim itself.`;
+
+/** Reads the words after the program's name. Throws a UsageError for what cannot be understood. */
+export function readArguments(typed: readonly string[]): Request {
+  const { own: words, given } = scriptArguments(typed);
+  let request: Request | null = null;
+  const { program, parse } = quietProgram('sentinelsim');
+  program
+    .description('Simulates how a Redis Sentinel deployment fails over, from a seed, in milliseconds.')
+    .version(VERSION, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'print this help')
+    .helpCommand(false)
+    .addHelpText('after', EXAMPLES);
+  addClientOption(addDeploymentOptions(program.command('run')))
+    .description('simulate one scenario, or the failover test of a deployment, and tell what happened')
+    .argument('[target]', 'a scenario file, a docker-compose file, or a folder with one')
+    .option('--seed <n>', 'seed of the (first) run', wholeNumber(0, GREATEST_SEED), 1)
+    .option('--runs <n>', 'number of runs, with consecutive seeds', readRuns, 1)
+    .option('--json', 'print one JSON document and nothing else')
+    .option('--out <file>', 'also write one run document per line to this file')
+    .option('--quiet', 'print only what does not hold')
+    .option('--lab', 'then show each run that was told of in the browser')
+    .addOption(
+      new Option('--trace <what>', 'print every message instead of the account').choices(['messages']),
+    )
+    .option('--no-color', 'plain text (as NO_COLOR does)')
+    .addHelpText('after', EXAMPLES)
+    .action((target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>) => {
+      const { seed, runs, client = [], trace, lab } = options;
+      const fault = labFault(options);
+      if (fault !== null) throw new UsageError(`error: ${fault}`);
+      if (lab && trace !== undefined)
+        throw new UsageError('error: --lab shows runs that are told of: leave out --trace');
+      if (trace !== undefined && (runs > 1 || options.json || options.quiet))
+        throw new UsageError(
+          'error: --trace tells of one run, as text: leave out --runs, --json and --quiet',
+        );
+      if (runs > 1 && client.length > 0)
+        throw new UsageError('error: --client tells of one run: leave out --runs, or see sentinelsim test');
+      if (seed > GREATEST_SEED - runs + 1)
+        throw new UsageError(`error: --seed ${seed} leaves no room for ${runs} consecutive seeds`);
+      request = { command: 'run', ...targetIn(target, options, 'sentinelsim run --help') };
+    });
+  const accept = (asked: Request) => {
+    request = asked;
+  };
+  registerCheck(program, accept);
+  registerCompare(program, accept);
+  registerExplain(program, accept);
+  registerImport(program, accept);
+  registerTest(program, accept);
+  registerSurvive(program, accept);
+  registerLab(program, accept);
+  registerShell(program, accept);
+  registerExplore(program, accept);
+  registerAlerts(program, accept);
+  registerWorker(program, accept);
+  registerRehearse(program, given, accept);
+  if (words.length === 0) return { command: 'text', text: program.helpInformation() + EXAMPLES.concat('\n') };
+  const isCommand = program.commands.some((each) => each.name() === words[0]);
+  const text = parse(words, isCommand ? `sentinelsim ${words[0]} --help` : 'sentinelsim --help');
+  return request ?? { command: 'text', text };
+}

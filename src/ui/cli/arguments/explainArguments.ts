@@ -1,0 +1,55 @@
+/** The argument specification of `sentinelsim explain`. */
+import type { Command } from 'commander';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import { UsageError } from '../usageError.ts';
+import { addDeploymentOptions, labFault } from './deploymentOptions.ts';
+import { readFirstSeed } from './numbers.ts';
+
+export interface ExplainRequest extends Reading {
+  readonly command: 'explain';
+  /** A run document, a scenario or a deployment; left out when the glossary is asked for. */
+  readonly target?: string;
+  readonly seed?: number;
+  readonly json?: true;
+  /** Then show the run in the browser. */
+  readonly lab?: true;
+  /** A word to look for in the glossary; true: all of it. */
+  readonly glossary?: string | true;
+  /** False when `--no-color` was given. */
+  readonly color: boolean;
+}
+
+const EXAMPLES = `
+Examples:
+  sentinelsim explain examples/redis-ha              why the failover of this deployment took as long as it did
+  sentinelsim explain scenario.yaml --seed 7         why there was none in this run
+  sentinelsim explain real.json                      what the events of a recorded or imported run prove
+  sentinelsim explain --glossary                     every event with its meaning
+  sentinelsim explain --glossary odown               the events that have to do with ODOWN
+
+Exit status: 0, 2 bad input, 70 an error of sentinelsim itself.`;
+
+export function registerExplain(program: Command, accept: (request: ExplainRequest) => void): void {
+  addDeploymentOptions(program.command('explain'))
+    .description('tell why a failover happened, or did not, and why writes were refused or lost')
+    .argument('[target]', 'a run document (.json, .jsonl), a scenario file, or a deployment')
+    .option('--seed <n>', 'seed of the run; in a file of several runs, which of them', readFirstSeed)
+    .option('--json', 'print one JSON document and nothing else')
+    .option('--lab', 'then show the run in the browser, where it is told')
+    .option('--glossary [word]', 'print the meaning of every event, or of those that have to do with a word')
+    .option('--no-color', 'plain text (as NO_COLOR does)')
+    .addHelpText('after', EXAMPLES)
+    .action((target: string | undefined, options: Omit<ExplainRequest, 'command' | 'target'>) => {
+      const fault = faultIn(target, options.glossary) ?? labFault(options);
+      if (fault !== null) throw new UsageError(`error: ${fault}\nSee sentinelsim explain --help.`);
+      accept({ command: 'explain', ...(target === undefined ? {} : { target }), ...options });
+    });
+}
+
+function faultIn(target: string | undefined, glossary: string | true | undefined): string | null {
+  if (target === undefined && glossary === undefined)
+    return 'nothing to explain: name a run document, a scenario or a deployment';
+  return target === undefined || glossary === undefined
+    ? null
+    : '--glossary stands alone: it explains no run';
+}

@@ -1,0 +1,52 @@
+/** The argument specification of `sentinelsim lab`. */
+import { type Command, InvalidArgumentError } from 'commander';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import { momentMs } from '../../lab/moments.ts';
+import { addDeploymentOptions } from './deploymentOptions.ts';
+import { GREATEST_SEED, wholeNumber } from './numbers.ts';
+
+export interface LabRequest extends Reading {
+  readonly command: 'lab';
+  /** A scenario, a deployment, a lesson or a run document; left out for the example and its lessons. */
+  readonly target?: string;
+  readonly seed?: number;
+  /** Where the reader is put, in ms after time zero. */
+  readonly at?: number;
+  readonly port: number;
+}
+
+const GREATEST_PORT = 65_535;
+
+const EXAMPLES = `
+Examples:
+  sentinelsim lab                                    the example, and lessons
+  sentinelsim lab docker-compose.yml                 your own cluster: see it fail over, change the past, ask why
+  sentinelsim lab scenario.yaml --seed 7             one run of a scenario
+  sentinelsim lab scenario.yaml --at 5.1s            at this moment
+  sentinelsim lab run.json                           what run --json, import or a recording has written
+  sentinelsim lab examples/lessons/02-quorum.md      a lesson: a question about a scenario, in Markdown
+
+The page is served to this machine alone, and holds no passwords. Ctrl-C ends it.`;
+
+function readMoment(text: string): number {
+  const ms = momentMs(text);
+  if (ms === null) throw new InvalidArgumentError('Expected a moment, such as -0.5s or 5.1s.');
+  return ms;
+}
+
+export function registerLab(program: Command, accept: (request: LabRequest) => void): void {
+  addDeploymentOptions(program.command('lab'))
+    .description('the same in the browser: see a failover, change the past, ask why')
+    .argument('[target]', 'a scenario, a deployment, a run document (.json, .jsonl), or a lesson (.md)')
+    .option(
+      '--seed <n>',
+      'seed of the run; in a file of several runs, which of them',
+      wholeNumber(0, GREATEST_SEED),
+    )
+    .option('--at <time>', 'where to begin, such as 5.1s (default: just before the failover)', readMoment)
+    .option('--port <n>', 'port on this machine; 0: any that is free', wholeNumber(0, GREATEST_PORT), 0)
+    .addHelpText('after', EXAMPLES)
+    .action((target: string | undefined, options: Omit<LabRequest, 'command' | 'target'>) => {
+      accept({ command: 'lab', ...(target === undefined ? {} : { target }), ...options });
+    });
+}

@@ -1,0 +1,77 @@
+/** The argument specification of `sentinelsim rehearse`. */
+import type { Command } from 'commander';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import { addDeploymentOptions } from './deploymentOptions.ts';
+import { readFirstSeed } from './numbers.ts';
+
+export interface RehearseRequest extends Reading {
+  readonly command: 'rehearse';
+  /** The document. */
+  readonly target: string;
+  /** What a script is called with: the words behind `--`. */
+  readonly given: readonly string[];
+  /** Left out: that of the document's folder. */
+  readonly deployment?: string;
+  readonly seed: number;
+  readonly json?: true;
+  readonly md?: true;
+  /** Where the page goes. */
+  readonly html?: string;
+  readonly quiet?: true;
+  readonly color: boolean;
+}
+
+const EXAMPLES = `
+It types what the document says into a simulated cluster: docker, docker compose, redis-cli, and the shell around them.
+Nothing real is run, and no file is written.
+
+Examples:
+  sentinelsim rehearse RUNBOOK.md                    on the deployment in the document's folder
+  sentinelsim rehearse docs/redis.md compose.yaml    on another one
+  sentinelsim rehearse test-failover.sh              a script
+  sentinelsim rehearse failover.sh . -- redis-1      a script that is called with arguments
+  sentinelsim rehearse RUNBOOK.md --md               the document again, with its boxes ticked
+
+Exit status: 0 every step does what the document says, 1 one does not, 2 bad input.`;
+
+/** Words behind `--` belong to the script. */
+export function scriptArguments(words: readonly string[]): {
+  readonly own: readonly string[];
+  readonly given: readonly string[];
+} {
+  const at = words[0] === 'rehearse' ? words.indexOf('--') : -1;
+  return at < 0 ? { own: words, given: [] } : { own: words.slice(0, at), given: words.slice(at + 1) };
+}
+
+export function registerRehearse(
+  program: Command,
+  given: readonly string[],
+  accept: (request: RehearseRequest) => void,
+): void {
+  addDeploymentOptions(program.command('rehearse'))
+    .description('type a runbook or a script into a simulated cluster: does each step do what it says?')
+    .argument('<document>', 'a document in Markdown, or a shell script')
+    .argument('[deployment]', "a docker-compose file, or a folder (default: the document's folder)")
+    .option('--seed <n>', 'other luck', readFirstSeed, 1)
+    .option('--json', 'print one JSON document and nothing else')
+    .option('--md', 'print the document with its boxes ticked, and what happens under each step')
+    .option('--html <file>', 'write the same as a page')
+    .option('--quiet', 'print only the steps that do not do what the document says')
+    .option('--no-color', 'plain text (as NO_COLOR does)')
+    .addHelpText('after', EXAMPLES)
+    .action(
+      (
+        target: string,
+        deployment: string | undefined,
+        options: Omit<RehearseRequest, 'command' | 'target' | 'given'>,
+      ) => {
+        accept({
+          command: 'rehearse',
+          target,
+          given,
+          ...(deployment === undefined ? {} : { deployment }),
+          ...options,
+        });
+      },
+    );
+}

@@ -1,0 +1,52 @@
+/** The argument specification of `sentinelsim survive`. */
+import type { Command } from 'commander';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import { addDeploymentOptions, targetIn } from './deploymentOptions.ts';
+import { readFirstSeed, readRuns } from './numbers.ts';
+
+export interface SurviveRequest extends Reading {
+  readonly command: 'survive';
+  readonly target: string;
+  /** Of each loss. */
+  readonly runs: number;
+  /** Of the first run of each loss. */
+  readonly seed: number;
+  readonly json?: true;
+  /** Where the page for people goes. */
+  readonly html?: string;
+  /** False when `--no-color` was given. */
+  readonly color: boolean;
+}
+
+const USUAL_RUNS = 20;
+
+const EXAMPLES = `
+Every process, every machine, the link between any two machines and every data centre is lost, alone and
+together with any other one: once it crashes, once it hangs or is cut off. Losses that behave alike are one line.
+
+What is on which machine is said in the compose file:
+  x-sentinelsim: { boxes: { a: [redis-master, redis-sentinel-1], b: [redis-replica-1, redis-sentinel-2] } }
+A box that holds all nodes of another is a data centre.
+
+Examples:
+  sentinelsim survive examples/redis-ha
+  sentinelsim survive . --change min-replicas-to-write=0
+  sentinelsim survive . --html survival.html
+
+Exit status: 0 it survives every loss of one; 1 it does not; 2 bad input; 70 an error of sentinelsim itself;
+130 interrupted.`;
+
+export function registerSurvive(program: Command, accept: (request: SurviveRequest) => void): void {
+  addDeploymentOptions(program.command('survive'))
+    .description('what can this deployment lose? every loss of one and of two, in one table')
+    .argument('[target]', 'a deployment or a scenario file')
+    .option('--runs <n>', 'runs of each loss, with consecutive seeds', readRuns, USUAL_RUNS)
+    .option('--seed <n>', 'seed of the first run of each loss', readFirstSeed, 1)
+    .option('--json', 'print one JSON document and nothing else')
+    .option('--html <file>', 'write a page as well: the cluster as a map, and the table')
+    .option('--no-color', 'plain text (as NO_COLOR does)')
+    .addHelpText('after', EXAMPLES)
+    .action((target: string | undefined, options: Omit<SurviveRequest, 'command' | 'target'>) => {
+      accept({ command: 'survive', ...targetIn(target, options, 'sentinelsim survive --help') });
+    });
+}

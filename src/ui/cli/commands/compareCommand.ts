@@ -1,0 +1,53 @@
+/** The stage of `sentinelsim compare`: recorded runs against simulated ones of the same scenario. */
+import { compareRuns, shareThatAgrees } from '../../../analysis/compare/comparison.ts';
+import { comparedDocument, Observer } from '../../../analysis/compare/document.ts';
+import { coverageOf, type Observed, restrict } from '../../../analysis/compare/observed.ts';
+import { readRecordings } from '../../../analysis/compare/recordings.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import { simulate } from '../../../simulation/run/simulate.ts';
+import { comparisonJson } from '../../report/compare/json.ts';
+import { comparisonText } from '../../report/compare/table.ts';
+import type { CompareRequest } from '../arguments/compareArguments.ts';
+import { playSeeds } from '../playSeeds.ts';
+import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
+import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+
+/** Carries the request out and gives the exit status. `interrupted` ends the work early. */
+export async function compareCommand(
+  request: CompareRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const prepared = prepare(request.scenario);
+  const { scenario } = prepared;
+  const { documents, warnings } = readRecordings(request.recordings, scenario);
+  const observer = new Observer(scenario);
+  const servers = new Set(scenario.deployment.redis.map(({ name }) => name));
+  const recorded = documents.map((document) => observer.observe(document));
+  const coverage = coverageOf(recorded, servers);
+  const work = { name: 'compare', data: prepared, perform: observed };
+  const simulated: Observed[] = [];
+  for await (const run of playSeeds(work, request, worker, output, interrupted)) simulated.push(run);
+  if (interrupted.aborted) {
+    printComplaint(output, `interrupted after ${simulated.length} of ${request.runs} runs`);
+    return EXIT_INTERRUPTED;
+  }
+  const measures = compareRuns(
+    recorded,
+    simulated.map((run) => restrict(run, coverage, servers)),
+  );
+  const { runs, seed, all = false, least } = request;
+  const head = { scenario: scenario.name, recordings: recorded.length, runs, seed, coverage, least };
+  if (request.json) printText(output, comparisonJson(measures, head));
+  else printText(output, comparisonText(measures, { ...head, all, colour: output.colour }));
+  printDiagnostics(output, warnings);
+  return shareThatAgrees(measures) * 100 >= least ? EXIT_HELD : EXIT_FAILED;
+}
+
+/** Plays a seed, and keeps of it what is compared. */
+export function observed(prepared: PreparedRun): (seed: number) => Observed {
+  const observer = new Observer(prepared.scenario);
+  return (seed) => observer.observe(comparedDocument.parse(simulate(prepared, seed).document));
+}

@@ -1,0 +1,61 @@
+/** The stage of `sentinelsim explain`: find out what the target is, explain it, hand the text to the printers. */
+
+import { explainDocument, explainRun } from '../../../analysis/explain/explain.ts';
+import type { Explanation } from '../../../analysis/explain/explanation.ts';
+import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { readRunDocument } from '../../../input/recordings/readRunDocument.ts';
+import { suggestion } from '../../../util/parsing/nearest.ts';
+import { createPaint } from '../../../util/text/paint.ts';
+import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
+import { isRunDocument } from '../../lab/documentExhibit.ts';
+import { eventNames, glossaryText, meaningOf } from '../../report/explain/glossary.ts';
+import { explanationText } from '../../report/explain/text.ts';
+import type { ExplainRequest } from '../arguments/explainArguments.ts';
+import { type Output, printComplaint, printText } from '../printing.ts';
+import { UsageError } from '../usageError.ts';
+
+const DEFAULT_SEED = 1;
+
+/** Carries the request out and gives the exit status. */
+export function explainCommand(
+  request: ExplainRequest,
+  prepare: (path: string, reading: Reading) => PreparedRun,
+  output: Output,
+): number {
+  const { target, glossary } = request;
+  if (target === undefined) {
+    printGlossary(typeof glossary === 'string' ? glossary : '', request.json, output);
+    return 0;
+  }
+  const explanation = isRunDocument(target)
+    ? explainFile(target, request.seed ?? null, output)
+    : explainRun(prepare(target, request), request.seed ?? DEFAULT_SEED);
+  if (request.json) printText(output, JSON.stringify(explanation));
+  else printText(output, explanationText(explanation, createPaint(output.colour)));
+  return 0;
+}
+
+function explainFile(file: string, seed: number | null, output: Output): Explanation {
+  const { run, of } = readRunDocument(file, seed);
+  if (of > 1 && seed === null) {
+    printComplaint(output, `${file} holds ${of} runs; this is the first. --seed chooses another.`);
+  }
+  return explainDocument(run);
+}
+
+function printGlossary(word: string, json: true | undefined, output: Output): void {
+  const paint = createPaint(output.colour);
+  const text = glossaryText(PAGE_WIDTH, word, paint.bold);
+  if (text === '') {
+    const hint = suggestion(
+      word,
+      eventNames().map((name) => name.replace(/^[+-]/, '')),
+    );
+    throw new UsageError(`error: no event has to do with ${word}${hint === '' ? '' : `; ${hint}`}`);
+  }
+  if (json) {
+    const shown = eventNames().filter((name) => text.includes(`  ${name} `));
+    printText(output, JSON.stringify(Object.fromEntries(shown.map((name) => [name, meaningOf(name)]))));
+  } else printText(output, text);
+}

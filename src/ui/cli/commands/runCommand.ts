@@ -1,0 +1,225 @@
+/** The stage of `sentinelsim run`: simulate, and hand what came out to the printers. */
+import { closeSync, writeSync } from 'node:fs';
+import { forecastsOf } from '../../../analysis/clients/forecast.ts';
+import { slowNamesText } from '../../../analysis/clients/slowNames.ts';
+import { evidenceOfRun } from '../../../analysis/explain/evidence.ts';
+import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
+import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import { waitsInShort } from '../../../analysis/explain/waitFinding.ts';
+import { type Reading, readingWords } from '../../../domain/deployment/reading.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { applicationsOf } from '../../../experiment/runner/applications.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import { playOut, type RunResult, simulate } from '../../../simulation/run/simulate.ts';
+import { quoted } from '../../../util/text/shellCommand.ts';
+import { documentText, playedText } from '../../lab/played.ts';
+import { accountOf } from '../../report/run/account.ts';
+import { answersOf } from '../../report/run/answer.ts';
+import {
+  failuresOf,
+  namedSeeds,
+  type RunSummary,
+  summaryOf,
+  summaryText,
+} from '../../report/run/runsSummary.ts';
+import type { RunRequest } from '../arguments/arguments.ts';
+import { type Asked, askedApplications, clientWords } from '../arguments/deploymentOptions.ts';
+import { openFile } from '../outFiles.ts';
+import { playSeeds } from '../playSeeds.ts';
+import {
+  type Output,
+  printComplaint,
+  printDiagnostics,
+  printPiece,
+  printText,
+  speedText,
+} from '../printing.ts';
+
+export const EXIT_HELD = 0;
+export const EXIT_FAILED = 1;
+export const EXIT_INTERRUPTED = 130;
+
+/** Carries the request out and gives the exit status. `interrupted` ends long work early. */
+export async function runCommand(
+  request: RunRequest,
+  worker: URL,
+  labPages: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const prepared = prepare(request.target, { ...request, sentinelsOptional: true });
+  if (request.trace !== undefined) {
+    const { traceLines } = await import('../../../analysis/trace/trace.ts');
+    for (const line of traceLines(prepared, request.seed)) await printPiece(output, `${line}\n`);
+    return EXIT_HELD;
+  }
+  const file = openFile('--out', request.out);
+  let played: Played;
+  try {
+    played =
+      request.runs === 1
+        ? { status: runOnce(request, prepared, output, file), named: new Map([[request.seed, '']]) }
+        : await runMany(request, prepared, worker, output, file, interrupted);
+  } finally {
+    if (file !== null) closeSync(file);
+    if (!request.quiet) printDiagnostics(output, prepared.scenario.deployment.notes);
+  }
+  if (request.lab) {
+    const { showSeeds } = await import('../foundExhibits.ts');
+    await showSeeds(prepared, played.named, labPages, output, interrupted);
+  }
+  return played.status;
+}
+
+interface Played {
+  readonly status: number;
+  /** Seeds that were told of, and what was said; empty: the only one. */
+  readonly named: ReadonlyMap<number, string>;
+}
+
+/** The command that repeats one run, ready to paste. */
+export function replayCommand(
+  { target, ...reading }: Reading & Asked & { readonly target: string },
+  seed: number,
+): string {
+  return [
+    'sentinelsim',
+    'run',
+    target,
+    ...readingWords(reading),
+    ...clientWords(reading),
+    '--seed',
+    String(seed),
+  ]
+    .map(quoted)
+    .join(' ');
+}
+
+function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, file: number | null): number {
+  const asked = askedApplications(request, prepared);
+  const startedAt = performance.now();
+  const result = simulate(prepared, request.seed);
+  const speed = speedText(result.simulatedMs, performance.now() - startedAt, '');
+  const { document, tests } = result;
+  const text = file !== null || request.json ? documentText(document, playedText(prepared)) : '';
+  if (file !== null) writeSync(file, `${text}\n`);
+  const failures = failuresOf(document, tests);
+  const replay = replayCommand(request, request.seed);
+  if (request.json) printText(output, text);
+  else if (!request.quiet) {
+    const isReplaced = hasTakeover(result);
+    const { deployment } = prepared.scenario;
+    const noFailover = isReplaced ? [] : whyNobody(prepared, request.seed);
+    const slowNames = () => (isReplaced ? slowNamesText(deployment) : null);
+    const applications = () => forecastsOf(prepared, result, applicationsOf(asked, deployment));
+    // A plain client that only writes tells of its waits by what it is refused.
+    const isPlain = prepared.scenario.clients.every(({ library, task }) => !library && !task);
+    const waits = isPlain ? new Map() : waitsInShort(evidenceOfRun(prepared, request.seed));
+    const context = { deployment, tests, replay, speed, noFailover, waits, slowNames, applications };
+    let between = '';
+    for (const paragraph of accountOf(document, context, output)) {
+      printText(output, between + paragraph);
+      between = '\n';
+    }
+  } else if (failures.length > 0) {
+    printText(output, [...failures.map((text) => `✗ ${text}`), replay].join('\n'));
+  }
+  return failures.length > 0 ? EXIT_FAILED : EXIT_HELD;
+}
+
+function whyNobody(prepared: PreparedRun, seed: number): NoFailover[] {
+  if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explainRun(prepared, seed));
+  const because = 'there is no Sentinel';
+  return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
+}
+
+/** Of each master that is tested, or of any. */
+function hasTakeover({ document, tests }: RunResult): boolean {
+  return tests.length > 0
+    ? tests.every(({ heir }) => heir !== null)
+    : document.failovers.some(({ promotedAt }) => promotedAt !== null);
+}
+
+interface Playing {
+  readonly prepared: PreparedRun;
+  /** The text of the run documents is wanted. */
+  readonly isTold: boolean;
+}
+
+interface Told {
+  readonly summary: RunSummary;
+  readonly simulatedMs: number;
+  /** The run document in JSON. */
+  readonly text: string | null;
+}
+
+/** Plays a seed, and tells what came of it. */
+export function told({ prepared, isTold }: Playing): (seed: number) => Told {
+  const played = isTold ? playedText(prepared) : '';
+  return (seed) => {
+    const { document, tests, simulatedMs } = playOut(prepared, seed);
+    const text = isTold ? documentText(document.toPlain(), played) : null;
+    return { summary: summaryOf(document, tests), simulatedMs, text };
+  };
+}
+
+/** Why nobody ever replaces a master of a deployment, whatever the seed. */
+function hopelessOf(prepared: PreparedRun, seed: number): string[] {
+  const { document, tests } = simulate(prepared, seed);
+  const reasons = whyNoFailover(explainRun(prepared, seed)).filter(({ lasting }) => lasting !== null);
+  const hopeless = tests.filter(({ name }) => reasons.some(({ master }) => master === name));
+  return answersOf(document, hopeless, reasons);
+}
+
+async function runMany(
+  request: RunRequest,
+  prepared: PreparedRun,
+  worker: URL,
+  output: Output,
+  file: number | null,
+  interrupted: AbortSignal,
+): Promise<Played> {
+  const data = { prepared, isTold: request.json || file !== null };
+  const work = { name: 'run', data, perform: told };
+  const runs: RunSummary[] = [];
+  const startedAt = performance.now();
+  let simulatedMs = 0;
+  if (request.json) await printPiece(output, '{"schema":"sentinelsim/runs/1","runs":[');
+  for await (const run of playSeeds(work, request, worker, output, interrupted)) {
+    if (file !== null) writeSync(file, `${run.text}\n`);
+    if (request.json) await printPiece(output, `${runs.length === 0 ? '' : ','}${run.text}`);
+    runs.push(run.summary);
+    simulatedMs += run.simulatedMs;
+  }
+  const speed = speedText(simulatedMs, performance.now() - startedAt, '');
+  if (request.json) await printPiece(output, ']}\n');
+  else printSummary(request, prepared, output, runs, speed);
+  if (interrupted.aborted) {
+    printComplaint(output, `interrupted after ${runs.length} of ${request.runs} runs`);
+    return { status: EXIT_INTERRUPTED, named: new Map() };
+  }
+  const status = runs.some((run) => run.failed.length > 0) ? EXIT_FAILED : EXIT_HELD;
+  return { status, named: namedSeeds(runs) };
+}
+
+function printSummary(
+  request: RunRequest,
+  prepared: PreparedRun,
+  output: Output,
+  runs: readonly RunSummary[],
+  speed: string,
+): void {
+  const shown = request.quiet ? runs.filter((run) => run.failed.length > 0) : runs;
+  if (request.quiet) {
+    for (const run of shown)
+      printText(output, `✗ ${run.failed.join(', ')}   ${replayCommand(request, run.seed)}`);
+    return;
+  }
+  const context = {
+    scenario: prepared.scenario.name,
+    answers: runs.some(({ failed }) => failed.length > 0) ? hopelessOf(prepared, request.seed) : [],
+    replay: (seed: number) => replayCommand(request, seed),
+    speed,
+  };
+  printText(output, summaryText(shown, context, { colour: output.colour }));
+}

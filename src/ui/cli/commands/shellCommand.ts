@@ -1,0 +1,119 @@
+/** The stage of `sentinelsim shell`: a prompt on a terminal, or lines from a pipe. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { createInterface, type Interface } from 'node:readline';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { DockerHost } from '../../../experiment/host/dockerHost.ts';
+import { openHost } from '../../../experiment/host/openHost.ts';
+import { counterexampleText, type Origin } from '../../../input/load/counterexampleFile.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import { count } from '../../../util/text/numbers.ts';
+import { createPaint } from '../../../util/text/paint.ts';
+import { quoted } from '../../../util/text/shellCommand.ts';
+import { completionsOf } from '../../shell/completion.ts';
+import { Drill, LABEL_WIDTH } from '../../shell/drill.ts';
+import { OWN_COMMANDS } from '../../shell/ownCommands.ts';
+import { Session } from '../../shell/session.ts';
+import type { ShellRequest } from '../arguments/shellArguments.ts';
+import { type Output, printPiece } from '../printing.ts';
+
+const DEFAULT_SEED = 1;
+const SEEDS = 1_000_000;
+
+export async function shellCommand(
+  request: ShellRequest,
+  input: NodeJS.ReadStream,
+  output: Output,
+): Promise<number> {
+  const isTerminal = input.isTTY === true && output.out.isTTY === true;
+  const { target } = request;
+  const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * SEEDS) : DEFAULT_SEED);
+  const drill = request.drill ? new Drill(seed) : null;
+  const prepared = prepare(target, { ...request, sentinelsOptional: true });
+  const session = new Session({
+    open: () => openHost(prepared, seed),
+    seed,
+    paint: createPaint(output.colour),
+    saved: (host, file) => save(host, prepared, file, seed),
+    commands: OWN_COMMANDS,
+    ...(drill === null ? {} : { drill }),
+  });
+  await printPiece(output, greeting(session, drill !== null));
+  const lines = createInterface({
+    input,
+    ...(isTerminal
+      ? { output: process.stdout, completer: (line: string) => completionsOf(line, session) }
+      : {}),
+    terminal: isTerminal,
+  });
+  await (isTerminal ? talk(session, drill, lines, output) : read(session, drill, lines, output));
+  lines.close();
+  if (drill !== null) {
+    const again = ['sentinelsim', 'shell', target, '--drill', '--seed', `${seed}`].map(quoted).join(' ');
+    await printPiece(output, `\n${drill.account(session)}${'again'.padEnd(LABEL_WIDTH)}${again}\n`);
+  }
+  return 0;
+}
+
+function greeting({ host }: Session, isDrill: boolean): string {
+  const { name, redis, sentinels } = host.site.deployment;
+  const who = `${name}: ${count(redis.length, 'server')} and ${count(sentinels.length, 'Sentinel')}, simulated`;
+  const what = isDrill
+    ? 'Something is wrong. Find it and mend it: the clock runs while you think. exit gives up.'
+    : 'Type docker, docker compose or redis-cli; help lists the rest. Time passes only as long as commands take.';
+  return `${who}\n${what}\n`;
+}
+
+/** A person at a prompt. In a drill thinking takes time. */
+async function talk(session: Session, drill: Drill | null, lines: Interface, output: Output): Promise<void> {
+  let askedMs = performance.now();
+  const ask = () => {
+    askedMs = performance.now();
+    lines.setPrompt(session.prompt);
+    lines.prompt();
+  };
+  lines.on('SIGINT', () => {
+    output.out.write('\n');
+    ask();
+  });
+  ask();
+  for await (const line of lines) {
+    if (drill !== null) session.pass(Math.round((performance.now() - askedMs) * 1000));
+    await printPiece(output, await session.enter(line));
+    if (session.isOver || drill?.isOver(session) === true) return;
+    ask();
+  }
+  output.out.write('\n');
+}
+
+/** Lines of a pipe: each is shown behind the prompt at which it was typed. */
+async function read(session: Session, drill: Drill | null, lines: Interface, output: Output): Promise<void> {
+  for await (const line of lines) {
+    await printPiece(output, `${session.prompt}${line}\n`);
+    await printPiece(output, await session.enter(line));
+    if (session.isOver || drill?.isOver(session) === true) return;
+  }
+}
+
+function save({ site }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
+  const { play } = site;
+  const { path, isDeployment, reading } = prepared;
+  const origin: Origin = isDeployment
+    ? { kind: 'deployment', path, ...(reading === undefined ? {} : { reading }) }
+    : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
+  const again = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(quoted).join(' ');
+  const scenario = { ...play.prepared.scenario, durationUs: Math.ceil(play.nowUs) };
+  const about = 'typed by hand in sentinelsim shell';
+  const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
+    name: prepared.scenario.name,
+    about,
+    expect: [],
+    head: [again],
+  });
+  try {
+    writeFileSync(file, text);
+  } catch (error) {
+    return `${file} cannot be written: ${(error as Error).message}\n`;
+  }
+  return `written. The same again: ${again}\n`;
+}

@@ -1,0 +1,58 @@
+/** The stage of `sentinelsim survive`: play every loss, and hand what came of it to the printers. */
+import { writeFileSync } from 'node:fs';
+import { reportSilent } from '../../../analysis/study/plan.ts';
+import { groundsOf, lossesOf } from '../../../analysis/survive/losses.ts';
+import { playing, sceneOf } from '../../../analysis/survive/playing.ts';
+import { survive } from '../../../analysis/survive/survive.ts';
+import { Workers } from '../../../experiment/pool/workers.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import { type Problems, startOf, throwErrors } from '../../../util/parsing/problems.ts';
+import { createPaint } from '../../../util/text/paint.ts';
+import { surviveJson } from '../../report/survive/json.ts';
+import { survivePage } from '../../report/survive/page.ts';
+import { surviveText } from '../../report/survive/text.ts';
+import type { SurviveRequest } from '../arguments/surviveArguments.ts';
+import { openFile } from '../outFiles.ts';
+import { type Output, printComplaint, printRemarks, printText, startProgress } from '../printing.ts';
+import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+
+/** Carries the request out and gives the exit status. An interrupted table would be wrong: there is none. */
+export async function surviveCommand(
+  request: SurviveRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const prepared = prepare(request.target, request);
+  const { scenario } = prepared;
+  const grounds = groundsOf(scenario.deployment);
+  const problems: Problems = [];
+  const { name } = scenario.deployment;
+  for (const ground of grounds)
+    reportSilent({ name, scenario: sceneOf(ground, scenario) }, startOf(request.target), problems);
+  throwErrors(problems);
+
+  const { seed, runs, json } = request;
+  const page = openFile('--html', request.html);
+  const workers = new Workers(playing(), { name: 'survive', data: null }, worker);
+  const bar = startProgress(output, runs * grounds.reduce((sum, ground) => sum + lossesOf(ground).length, 0));
+  let done = 0;
+  const progress = (more: number) => {
+    done += more;
+    bar.update(done, 'then changes are tried');
+  };
+  const survivals = await survive(prepared, { seed, runs, workers, stop: interrupted, progress }).finally(
+    async () => {
+      bar.clear();
+      workers.close();
+    },
+  );
+  if (interrupted.aborted) {
+    printComplaint(output, 'interrupted before every loss was played: --runs 5 is quicker');
+    return EXIT_INTERRUPTED;
+  }
+  if (page !== null) writeFileSync(page, survivePage(survivals));
+  printText(output, json ? surviveJson(survivals) : surviveText(survivals, createPaint(output.colour)));
+  if (!json) printRemarks(output, scenario.deployment.notes, request.target);
+  return survivals.every(({ one }) => one.survived === one.all) ? EXIT_HELD : EXIT_FAILED;
+}

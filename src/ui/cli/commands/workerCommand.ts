@@ -1,0 +1,33 @@
+/** The stage of `sentinelsim worker`: play what studies ask for, until somebody stops it. */
+import { availableParallelism } from 'node:os';
+import { serve } from '../../../analysis/study/queue/serve.ts';
+import { count } from '../../../util/text/numbers.ts';
+import { VERSION } from '../../../util/version.ts';
+import type { WorkerRequest } from '../arguments/workerArguments.ts';
+import { buildOf } from '../build.ts';
+import { complainOnce, type Output, printText } from '../printing.ts';
+import { EXIT_HELD } from './runCommand.ts';
+
+export async function workerCommand(
+  { address, workers }: WorkerRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortController,
+): Promise<number> {
+  // As containers are stopped.
+  process.once('SIGTERM', () => interrupted.abort());
+  const processes = workers ?? availableParallelism();
+  const runs = await serve(address, buildOf(worker), {
+    worker,
+    processes,
+    stop: interrupted.signal,
+    ready: () =>
+      printText(
+        output,
+        `sentinelsim ${VERSION} plays for ${address.text} in ${count(processes, 'process', 'processes')}`,
+      ),
+    tell: complainOnce(output),
+  });
+  printText(output, `${count(runs, 'run')} played`);
+  return EXIT_HELD;
+}

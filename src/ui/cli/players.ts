@@ -1,0 +1,47 @@
+/** Who plays a study: this machine, or the workers at a queue; and what is known already. */
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { onCores } from '../../analysis/study/cores.ts';
+import type { Player } from '../../analysis/study/jobs.ts';
+import { jobsOf, missingIn, runsOfJobs } from '../../analysis/study/parts.ts';
+import { onQueue } from '../../analysis/study/queue/player.ts';
+import { type Results, readResults, remembering } from '../../analysis/study/store.ts';
+import type { Study } from '../../analysis/study/study.ts';
+import { count } from '../../util/text/numbers.ts';
+import type { ExploreRequest } from './arguments/exploreArguments.ts';
+import { complainOnce, type Output } from './printing.ts';
+import { UsageError } from './usageError.ts';
+
+/** What the parts of a study have, as far as they are of this one. */
+function readParts(study: Study, files: readonly string[], output: Output): Results {
+  const results = readResults(files);
+  const jobs = jobsOf(study);
+  const missing = missingIn(results, jobs);
+  if (missing.length === jobs.length)
+    throw new UsageError(
+      'error: --from: no result in these files is of this study\n' +
+        'All parts need the same options, the same files and the same version of sentinelsim.',
+    );
+  if (missing.length > 0)
+    complainOnce(output)(`${count(runsOfJobs(missing), 'run')} are in none of these files: played here`);
+  return results;
+}
+
+/** Its results are kept in the file `name` of the folder of `--out`. */
+export async function openPlayer(
+  study: Study,
+  { out, workers, on, from }: ExploreRequest,
+  name: string,
+  worker: URL,
+  output: Output,
+  stop: AbortSignal,
+): Promise<Player> {
+  const parts = from === undefined ? new Map() : readParts(study, from, output);
+  // Not recursive: that never ends in /proc.
+  if (!existsSync(out)) mkdirSync(out);
+  const player =
+    on === undefined
+      ? onCores(worker, workers ?? null)
+      : await onQueue(on, study.build, complainOnce(output), stop);
+  return remembering(player, join(out, name), parts);
+}

@@ -1,0 +1,53 @@
+/** Another past: a scenario with other values, and with more done to it. */
+import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
+import { entryWords } from '../../domain/document/actions/words.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { list, moment } from '../../util/text/numbers.ts';
+import { plainText } from '../../util/text/plainText.ts';
+import { DIALS, type DialName } from './dials.ts';
+
+export type Change =
+  | { readonly kind: 'value'; readonly dial: DialName; readonly value: number }
+  | { readonly kind: 'entries'; readonly entries: readonly TimelineEntry[] }
+  /** This node has never been there. */
+  | { readonly kind: 'without'; readonly node: string };
+
+/** A value is changed once: the last word counts. */
+export function withChange(changes: readonly Change[], change: Change, { scenario }: PreparedRun): Change[] {
+  if (change.kind !== 'value') return [...changes, change];
+  const others = changes.filter((each) => each.kind !== 'value' || each.dial !== change.dial);
+  return DIALS[change.dial].read(scenario) === change.value ? others : [...others, change];
+}
+
+export function changed(prepared: PreparedRun, changes: readonly Change[]): PreparedRun {
+  let { scenario } = prepared;
+  for (const change of changes) {
+    if (change.kind === 'value') scenario = DIALS[change.dial].write(scenario, change.value);
+    else if (change.kind === 'without')
+      scenario = { ...scenario, deployment: withoutNode(scenario.deployment, change.node) };
+    else scenario = { ...scenario, timeline: inTime([...scenario.timeline, ...change.entries]) };
+  }
+  return { ...prepared, scenario };
+}
+
+/** Without a master there is nothing to see, and what the scenario names must be there. */
+export function canBeWithout({ deployment, clients, timeline, expect }: Scenario, node: string): boolean {
+  const { redis, sentinels } = deployment;
+  const isReplica = redis.some(({ name, config }) => name === node && config.replicaof !== null);
+  const isOneOfSeveral = sentinels.length > 1 && sentinels.some(({ name }) => name === node);
+  return (
+    (isReplica || isOneOfSeveral) && !plainText([clients, timeline, expect]).includes(JSON.stringify(node))
+  );
+}
+
+const inTime = (entries: readonly TimelineEntry[]) => [...entries].sort((a, b) => a.atUs - b.atUs);
+
+export function changeWords(change: Change): string {
+  if (change.kind === 'entries')
+    return list(change.entries.map((entry) => `at ${moment(entry.atUs / 1000)} ${entryWords(entry)}`));
+  if (change.kind === 'without') return `without ${change.node}`;
+  const { label, text } = DIALS[change.dial];
+  const value = text(change.value);
+  return value.endsWith(label) ? value : `${label} ${value}`;
+}

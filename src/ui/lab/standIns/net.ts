@@ -1,0 +1,8 @@
+/** node:net as far as the readers of deployments use it, for the page. */
+import { isNumeric } from '../../../../models/network/address.ts';
+
+export function isIP(text: string): 0 | 4 | 6 {
+  if (!isNumeric(text)) return 0;
+  if (text.includes(':')) return 6;
+  return text.split('.').every((part) => Number(part) <= 255) ? 4 : 0;
+}

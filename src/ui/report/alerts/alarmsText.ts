@@ -1,0 +1,44 @@
+/** What each alert is good for, in a few lines: for which faults it fires, which never do, and which cry wolf. */
+
+import type { FalseAlarms, Verdicts } from '../../../analysis/alerts/verdicts.ts';
+import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { LABEL, namesLine } from './scenarioText.ts';
+
+function usesIn({ useful, faults }: Verdicts): string[] {
+  const kinds = new Set([...useful.values()].flat()).size;
+  return [...useful]
+    .filter(([, names]) => names.length > 0)
+    .map(([alert, names]) => {
+      const isAll = names.length === kinds && faults.length > 1;
+      return `${alert} (${isAll ? 'all' : names.join(' ')})`;
+    });
+}
+
+function falseLines({ always, late, during }: FalseAlarms): string[] {
+  const hours = [...new Set(late.map(({ afterHours }) => afterHours))];
+  const found: (readonly [string, readonly string[]])[] = [
+    ['all the time', always],
+    ...hours.map((hour): [string, string[]] => [
+      `after ${hour} h without a write`,
+      late.filter(({ afterHours }) => afterHours === hour).map(({ alert }) => alert),
+    ]),
+    ...Object.entries(during).map(([text, alerts]) => [`in ${text}`, alerts] as const),
+  ];
+  const lines = found
+    .filter(([, alerts]) => alerts.length > 0)
+    .flatMap(([when, alerts]) => wrap(`${when}: ${alerts.join(', ')}`, PAGE_WIDTH - LABEL));
+  return lines.length === 0 ? [] : ['', ...labelled('false alarms', lines, LABEL)];
+}
+
+export function alarmLines(verdicts: Verdicts): string[] {
+  const { falseAlarms, fleeting, never } = verdicts;
+  return [
+    ...namesLine('fires for', usesIn(verdicts)),
+    ...namesLine(
+      'goes out',
+      fleeting.length === 0 ? [] : [`${fleeting.join(', ')}, before anybody has mended anything`],
+    ),
+    ...namesLine('never fires', never),
+    ...falseLines(falseAlarms),
+  ];
+}

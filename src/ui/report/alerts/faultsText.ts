@@ -1,0 +1,70 @@
+/** The answer for a deployment, on one screen: the faults of which nobody is told come first. */
+
+import type { Installation } from '../../../analysis/alerts/installation.ts';
+import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
+import { type FaultVerdict, isAlerted, type Verdicts } from '../../../analysis/alerts/verdicts.ts';
+import { count, inWords } from '../../../util/text/numbers.ts';
+import type { Paint } from '../../../util/text/paint.ts';
+import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
+import { alarmLines } from './alarmsText.ts';
+import { paceLine, unjudgedLine } from './scenarioText.ts';
+
+function headline(silent: number, faults: number): string {
+  if (silent === 0) return `Each of the ${inWords(faults)} faults raises an alert.`;
+  if (silent === faults) return 'None of the faults is sure to raise an alert.';
+  return `${inWords(silent)} of ${inWords(faults)} faults may go unalerted.`.replace(/^./, (letter) =>
+    letter.toUpperCase(),
+  );
+}
+
+/** How long the application waits meanwhile. */
+function waitWord({ waitMs, isOpen }: FaultVerdict): string {
+  if (waitMs === null) return '';
+  if (isOpen) return 'all the time';
+  return waitMs === 0 ? '–' : `${Math.max(1, Math.round(waitMs / 1000))} s`;
+}
+
+function rowOf(verdict: FaultVerdict, verdicts: Verdicts): readonly string[] {
+  const { fault, told, first, firstS } = verdict;
+  const start = [fault.name, fault.text, waitWord(verdict)];
+  if (first === null || firstS === null) return [...start, 'never', 'none'];
+  const when = isAlerted(verdict, verdicts)
+    ? `${firstS[1]} s, ${firstS[2]} s`
+    : `${told} of ${verdicts.runs} runs`;
+  return [...start, when, first];
+}
+
+const HEAD = ['fault', 'what happens', 'no writes for', 'told after', 'first alert'];
+
+/** The last column gives way. */
+function tableLines(rows: readonly (readonly string[])[]): string[] {
+  const table = [HEAD, ...rows];
+  const widths = HEAD.slice(0, -1).map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
+  return table.map((row) => {
+    const line = row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ');
+    return line.length <= PAGE_WIDTH ? line : `${line.slice(0, PAGE_WIDTH - 1)}…`;
+  });
+}
+
+export function faultsText(
+  verdicts: Verdicts,
+  book: RuleBook,
+  installation: Installation,
+  paint: Paint,
+): string {
+  const { faults, runs } = verdicts;
+  const silent = faults.filter((each) => !isAlerted(each, verdicts));
+  const order = [...silent, ...faults.filter((each) => isAlerted(each, verdicts))];
+  const [head, ...lines] = tableLines(order.map((each) => rowOf(each, verdicts)));
+  return [
+    paint.bold(headline(silent.length, faults.length)),
+    '',
+    paint.dim(head!),
+    ...lines.map((line, place) => (place < silent.length ? paint.red(line) : line)),
+    ...alarmLines(verdicts),
+    ...unjudgedLine(book),
+    '',
+    `told after: the median of ${count(runs, 'run')}, and the worst; each fault lasts until the end of its run`,
+    paceLine(installation),
+  ].join('\n');
+}

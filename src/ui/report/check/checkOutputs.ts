@@ -1,0 +1,116 @@
+/** The findings of `sentinelsim check` for programs: JSON, SARIF, annotations of GitHub, JUnit. */
+import { relative } from 'node:path';
+import { RULES } from '../../../analysis/check/catalogue.ts';
+import type { Played } from '../../../input/lint/fault.ts';
+import type { Finding } from '../../../input/lint/find.ts';
+import { annotation, xml } from '../../../util/text/escapes.ts';
+import { VERSION } from '../../../util/version.ts';
+
+/** With what a run showed of it. */
+function messageOf({ message, played }: Finding): string {
+  return played === undefined ? message : `${message} In a run with seed ${played.seed}, ${played.text}.`;
+}
+
+/** What is not there is left out of JSON. */
+function figuresOf({ seed, text, withoutWritesMs, lostWrites }: Played): Omit<Played, 'scenario'> {
+  return { seed, text, withoutWritesMs: withoutWritesMs!, lostWrites: lostWrites! };
+}
+
+/** Files as seen from the deployment's folder. */
+export function checkJson(target: string, folder: string, findings: readonly Finding[]): string {
+  // A value may come from the command line: `--set`.
+  const seen = (file: string) => (file.startsWith('--') ? file : relative(folder, file) || file);
+  return JSON.stringify({
+    schema: 'sentinelsim/check/1',
+    target,
+    findings: findings.map((finding) => {
+      const { rule, severity, at, mend, played } = finding;
+      return {
+        rule: rule.id,
+        severity,
+        file: seen(at.file),
+        line: at.line,
+        column: at.column,
+        message: messageOf(finding),
+        mend,
+        ...(played === undefined ? {} : { played: figuresOf(played) }),
+      };
+    }),
+  });
+}
+
+export function checkSarif(findings: readonly Finding[]): string {
+  const rules = RULES.filter((rule) => findings.some((finding) => finding.rule === rule));
+  return JSON.stringify({
+    $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+    version: '2.1.0',
+    runs: [
+      {
+        tool: {
+          driver: {
+            name: 'sentinelsim',
+            version: VERSION,
+            rules: rules.map(({ id, when, costs, mend, severity }) => ({
+              id,
+              shortDescription: { text: when },
+              fullDescription: { text: costs },
+              help: { text: mend },
+              defaultConfiguration: { level: severity },
+            })),
+          },
+        },
+        results: findings.map((finding) => ({
+          ruleId: finding.rule.id,
+          ruleIndex: rules.indexOf(finding.rule),
+          level: finding.severity,
+          message: { text: `${messageOf(finding)} To mend it: ${finding.mend}` },
+          locations: [
+            {
+              physicalLocation: {
+                artifactLocation: { uri: encodeURI(relative('', finding.at.file)) },
+                region: { startLine: finding.at.line, startColumn: finding.at.column },
+              },
+            },
+          ],
+        })),
+      },
+    ],
+  });
+}
+
+const LEVELS = { error: 'error', warning: 'warning', note: 'notice' } as const;
+
+/** A line of a GitHub workflow for each finding. */
+export function checkAnnotations(findings: readonly Finding[]): string[] {
+  return findings.map((finding) => {
+    const { rule, severity, at, mend } = finding;
+    return annotation(
+      LEVELS[severity],
+      { file: relative('', at.file), line: at.line, col: at.column, title: rule.id },
+      `${messageOf(finding)}\nTo mend it: ${mend}`,
+    );
+  });
+}
+
+/** A test case a rule; those that are no more than notes do not fail. */
+export function checkJunit(target: string, findings: readonly Finding[]): string {
+  const cases = RULES.map(({ id }) => {
+    const own = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
+    const open = `  <testcase classname="${xml(target)}" name="${id}"`;
+    if (own.length === 0) return { isFailed: false, text: `${open}/>` };
+    const places = own.map(
+      (finding) =>
+        `${relative('', finding.at.file)}:${finding.at.line}:${finding.at.column}: ${messageOf(finding)}`,
+    );
+    const failure = `<failure message="${xml(own[0]!.message)}">${xml(places.join('\n'))}</failure>`;
+    return { isFailed: true, text: `${open}>\n    ${failure}\n  </testcase>` };
+  });
+  const failures = cases.filter(({ isFailed }) => isFailed).length;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuite name="sentinelsim check" tests="${cases.length}" failures="${failures}" skipped="0">`,
+    ...cases.map(({ text }) => text),
+    '</testsuite>',
+    '',
+  ].join('\n');
+}

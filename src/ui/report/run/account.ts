@@ -1,0 +1,185 @@
+/** The text account of a run: what happened, how long it took, what clients saw, what to make of it. */
+import type { Forecasts } from '../../../analysis/clients/forecast.ts';
+import { type StoryContext, storyContext } from '../../../analysis/explain/context.ts';
+import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { fromTheStart, type RunDocument, type RunFailover } from '../../../domain/document/runDocument.ts';
+import { phasesOf } from '../../../domain/metrics/phases.ts';
+import type { MasterVerdict, StepVerdict } from '../../../simulation/run/steps.ts';
+import { roughly, span } from '../../../util/text/numbers.ts';
+import { createPaint, type Paint } from '../../../util/text/paint.ts';
+import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
+import { answersOf, conditionsText, pinnedText } from './answer.ts';
+import { applicationsText } from './applications.ts';
+import { chapterOf } from './chapter.ts';
+import { clientsText } from './clients.ts';
+import { headerText } from './header.ts';
+import { surprisesOf } from './surprises.ts';
+import { timelineText } from './timeline.ts';
+
+export interface ReportContext {
+  readonly deployment?: Deployment;
+  /** The failover test of each master; empty for a scenario. */
+  readonly tests: readonly MasterVerdict[];
+  /** The command that runs this again. */
+  readonly replay: string;
+  /** `60 s simulated in 2.1 ms, 28,000 × real time`; empty to leave it out. */
+  readonly speed: string;
+  /** Why no replica was promoted: what `explain` says of it. */
+  readonly noFailover: readonly NoFailover[];
+  /** Client → what it waited for in each of its gaps. */
+  readonly waits?: ReadonlyMap<string, readonly string[]>;
+  /** What applications see, by their client library; worked out once what stands above it is told. */
+  readonly applications?: () => Forecasts | null;
+  /** What a lost name would do to this deployment, in a sentence or two; worked out as late. */
+  readonly slowNames?: () => string | null;
+}
+
+export interface ReportOptions {
+  readonly colour: boolean;
+}
+
+const LABEL_WIDTH = 10;
+
+/** The whole account, without a line break at its end. */
+export function reportText(document: RunDocument, context: ReportContext, options: ReportOptions): string {
+  return [...accountOf(document, context, options)].join('\n\n');
+}
+
+/** Its paragraphs, each as soon as it can be told: the answer comes first, and what takes longer has not begun by then. */
+export function* accountOf(
+  document: RunDocument,
+  context: ReportContext,
+  { colour }: ReportOptions,
+): Generator<string> {
+  for (const lines of sectionsOf(document, context, createPaint(colour)))
+    if (lines.length > 0) yield lines.join('\n');
+}
+
+function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint): Generator<string[]> {
+  const { deployment, tests, noFailover, waits = new Map(), applications, slowNames } = context;
+  for (const text of answersOf(document, tests, noFailover)) yield wrap(text, PAGE_WIDTH).map(paint.bold);
+  for (const text of conditionsText(deployment, tests)) yield wrap(text, PAGE_WIDTH);
+  for (const text of pinnedText(document, tests, deployment?.pinned ?? [])) yield wrap(text, PAGE_WIDTH);
+  const forecasts = applications?.() ?? null;
+  if (forecasts !== null) yield applicationsText(forecasts, paint);
+  const told = document.actions.length === 0 ? { ...document, events: fromTheStart(document) } : document;
+  const story = storyContext(told, deployment);
+  yield headerText(story, paint);
+  if (tests.length > 1) {
+    for (const test of tests) yield* chapterText(document, context, test, paint);
+  } else {
+    yield* courseText(story, tests[0], noFailover, waits, paint);
+  }
+  yield expectationsText(document, paint);
+  yield notesText(story, slowNames?.() ?? null, paint);
+  yield closingText(context, paint);
+}
+
+/** Of a deployment with several masters: what became of one. */
+function chapterText(
+  document: RunDocument,
+  { tests, deployment }: ReportContext,
+  test: MasterVerdict,
+  paint: Paint,
+): string[][] {
+  const chapter = chapterOf(document, deployment, test, tests);
+  const story = storyContext(chapter.document, chapter.deployment);
+  return [[paint.bold(`── ${test.name} ──`)], ...courseText(story, test, [], new Map(), paint)];
+}
+
+/** What happened, how long it took, and what it was like for clients; then the steps of a test. */
+function courseText(
+  story: StoryContext,
+  test: MasterVerdict | undefined,
+  noFailover: readonly NoFailover[],
+  waits: NonNullable<ReportContext['waits']>,
+  paint: Paint,
+): string[][] {
+  // The answer to a test has said it already.
+  const missed = test === undefined ? noFailover : [];
+  return [
+    timelineText(story, paint),
+    [...outcomeText(story, missed), ...clientsText(story.document.clients, waits, LABEL_WIDTH, paint)],
+    stepsText(test?.steps ?? [], paint),
+  ];
+}
+
+function outcomeText(context: StoryContext, noFailover: readonly NoFailover[]): string[] {
+  const { failovers, events, actions } = context.document;
+  const lines: string[] = [];
+  for (const failover of failovers) {
+    if (failover.outcome === 'completed' || failover.promotedAt !== null) {
+      lines.push(...phaseLines(failover, phasesOf(failover, events, actions)));
+    }
+  }
+  for (const { text } of noFailover) lines.push(...wrap(text, PAGE_WIDTH));
+  return lines;
+}
+
+function phaseLines(failover: RunFailover, measured: ReturnType<typeof phasesOf>): string[] {
+  const parts = measured.phases.map(({ name, ms }) => `${name} ${span(ms)}`);
+  const total =
+    measured.switchAt === null
+      ? 'no Sentinel has named the new master'
+      : `clients can find ${failover.to} ${span(measured.switchAt - measured.startAt)} after ${startName(failover, measured.startAt)}`;
+  return labelled('phases', [...wrapPieces(parts, PAGE_WIDTH - LABEL_WIDTH), total], LABEL_WIDTH);
+}
+
+function startName(failover: RunFailover, startAt: number): string {
+  if (failover.odownAt === null) return 'the command';
+  return startAt < failover.tryAt && startAt !== failover.sdownAt
+    ? `the fault at ${roughly(startAt)}`
+    : 'SDOWN';
+}
+
+function mark(verdict: boolean | null, paint: Paint): string {
+  if (verdict === null) return paint.yellow('?');
+  return verdict ? paint.green('✓') : paint.red('✗');
+}
+
+function stepsText(steps: readonly StepVerdict[], paint: Paint): string[] {
+  const width = Math.max(0, ...steps.map((step) => step.text.length)) + 2;
+  return steps.flatMap((step, index) => {
+    const left = `${String(index + 1).padStart(2)} ${step.text.padEnd(width)}`;
+    const details = wrap(step.detail, Math.max(20, PAGE_WIDTH - left.length - 3));
+    const first = `${left}${mark(step.verdict, paint)}  ${details[0] ?? ''}`.trimEnd();
+    return [first, ...details.slice(1).map((line) => ' '.repeat(left.length + 3) + line)];
+  });
+}
+
+function expectationsText(document: RunDocument, paint: Paint): string[] {
+  const width = Math.max(0, ...document.expectations.map((expectation) => expectation.expect.length)) + 2;
+  return document.expectations.map((expectation, index) => {
+    const label = (index === 0 ? 'expected' : '').padEnd(LABEL_WIDTH);
+    const verdict = mark(expectation.held, paint);
+    return `${label}${expectation.expect.padEnd(width)}${verdict}  ${expectation.observed}`.trimEnd();
+  });
+}
+
+const NOTES_WIDTH = 16;
+
+function notesText(context: StoryContext, slowNames: string | null, paint: Paint): string[] {
+  const sentences = [...surprisesOf(context), ...(slowNames === null ? [] : [slowNames])];
+  const known = sentences.flatMap((sentence, index) =>
+    labelled(index === 0 ? 'worth knowing' : '', bullet(sentence), NOTES_WIDTH),
+  );
+  const missing = context.document.unmodelled.flatMap((sentence, index) =>
+    labelled(index === 0 ? 'notes' : '', wrap(sentence, PAGE_WIDTH - NOTES_WIDTH), NOTES_WIDTH),
+  );
+  return [...known.map((line) => line.replace(/^worth knowing/, paint.bold('worth knowing'))), ...missing];
+}
+
+function bullet(sentence: string): string[] {
+  return wrap(sentence, PAGE_WIDTH - NOTES_WIDTH - 2).map(
+    (line, index) => (index === 0 ? '· ' : '  ') + line,
+  );
+}
+
+function closingText(context: ReportContext, paint: Paint): string[] {
+  const again = labelled('again', [context.replay], LABEL_WIDTH).join('');
+  if (context.speed === '') return [again];
+  const room = PAGE_WIDTH - again.length - context.speed.length;
+  if (room >= 3) return [`${again}${' '.repeat(room)}${paint.dim(context.speed)}`];
+  return [again, `${' '.repeat(LABEL_WIDTH)}${paint.dim(context.speed)}`];
+}

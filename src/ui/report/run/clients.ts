@@ -1,0 +1,118 @@
+/** What the clients of a run saw. */
+import { lookUp } from '../../../../models/lookUp.ts';
+import type { RunClient, RunReceived } from '../../../domain/document/runDocument.ts';
+import { lossWords } from '../../../domain/document/words.ts';
+import { between, count, span, thousands } from '../../../util/text/numbers.ts';
+import type { Paint } from '../../../util/text/paint.ts';
+import { labelled, PAGE_WIDTH, wrapPieces } from '../../../util/text/wrap.ts';
+
+const MOST_GAPS = 3;
+
+/** `waits`: what each client waited for, where that is known. */
+export function clientsText(
+  clients: readonly RunClient[],
+  waits: ReadonlyMap<string, readonly string[]>,
+  labelWidth: number,
+  paint: Paint,
+): string[] {
+  return clients.flatMap((client) => clientText(client, waits.get(client.name) ?? [], labelWidth, paint));
+}
+
+function clientText(client: RunClient, waits: readonly string[], labelWidth: number, paint: Paint): string[] {
+  const refusals = refusalPieces(client);
+  const width = PAGE_WIDTH - labelWidth;
+  const about = [writerPieces(client), receiverPieces(client), poolPieces(client), waits.slice(0, MOST_GAPS)];
+  const lines = about.flatMap((pieces) => (pieces.length === 0 ? [] : wrapPieces(pieces, width)));
+  if (refusals.length > 0) lines.push(...wrapPieces([`failed: ${refusals[0]}`, ...refusals.slice(1)], width));
+  const reasons = Object.entries(client.lost?.reasons ?? {});
+  if (reasons.length > 0) {
+    lines.push(
+      ...wrapPieces(
+        reasons.map(([reason, writes]) => `lost: ${thousands(writes)} because ${becauseText(reason)}`),
+        width,
+      ),
+    );
+  }
+  const lost = (client.lost?.count ?? 0) > 0;
+  // A name that is too long for the margin has a line of its own.
+  const isLong = client.name.length >= labelWidth;
+  const text = labelled(isLong ? '' : client.name, lines, labelWidth);
+  return [...(isLong ? [client.name] : []), ...text].map((line) =>
+    lost && line.includes(' lost ') ? line.replace(/[\d,]+ lost /, (text) => paint.red(text)) : line,
+  );
+}
+
+/** Why writes were lost, with the rule. */
+export function becauseText(reason: string): string {
+  const { because, rule } = lossWords(reason);
+  return rule === null ? because : `${because} (${rule})`;
+}
+
+/** A client that writes without success has a gap at least. */
+function writesNothing({ acked, gaps }: RunClient): boolean {
+  return acked === 0 && gaps.length === 0;
+}
+
+function writerPieces(client: RunClient): string[] {
+  const { acked, gaps, sends = 'write' } = client;
+  if (writesNothing(client)) return client.received === undefined ? readerPieces(client) : [];
+  // Nobody keeps a message, so none can be lost.
+  const lost = sends === 'message' ? [] : [lostPiece(client)];
+  return [`${count(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];
+}
+
+/** Of a recording that does not tell of reads. */
+function readerPieces({ refused }: RunClient): string[] {
+  return ['reads only', ...(Object.keys(refused).length === 0 ? ['none refused'] : [])];
+}
+
+const CAME: Readonly<Record<RunReceived['wanted'], string>> = {
+  read: 'answered',
+  job: 'received',
+  message: 'received',
+};
+
+function receiverPieces({ received }: RunClient): string[] {
+  if (received === undefined) return [];
+  const { wanted, gaps, missed, again } = received;
+  return [
+    `${count(received.count, wanted)} ${CAME[wanted]}`,
+    ...gapPieces(gaps),
+    ...(missed === 0 ? [] : [`${thousands(missed)} missed`]),
+    ...(again === 0 ? [] : [`${thousands(again)} handed out twice`]),
+  ];
+}
+
+function poolPieces({ connections }: RunClient): string[] {
+  if (connections === undefined) return [];
+  const { count: all, hanging, wellAt } = connections;
+  const well = wellAt === null ? [] : [`the last that went on did so at ${span(wellAt)}`];
+  if (hanging > 0) return [`${hanging} of ${all} connections hang at the end`, ...well];
+  return [`all ${all} connections are well${wellAt === null ? '' : ` from ${span(wellAt)} on`}`];
+}
+
+function gapPieces(gaps: RunClient['gaps']): string[] {
+  if (gaps.length === 0) return ['no gap of over 0.3 s'];
+  const shown = gaps.slice(0, MOST_GAPS);
+  const pieces = shown.map(([from, to]) => `none for ${span(to - from)} (${between(from, to)})`);
+  const rest = gaps.length - shown.length;
+  if (rest > 0) pieces.push(`${count(rest, 'more gap')} of over 0.3 s`);
+  return pieces;
+}
+
+function lostPiece(client: RunClient): string {
+  const { lost } = client;
+  if (lost === null) return 'losses unknown: no one live master at the end';
+  if (lost.count === 0) return '0 lost';
+  const when =
+    lost.first === null || lost.last === null ? '' : `, acknowledged ${between(lost.first, lost.last)}`;
+  return `${thousands(lost.count)} lost${when === '' ? ' ' : when}`;
+}
+
+function refusalPieces(client: RunClient): string[] {
+  return Object.entries(client.refused).map(([kind, times]) => {
+    const when = lookUp(client.refusedAt, kind);
+    const span = when === undefined ? '' : when[0] === when[1] ? '' : ` (${between(when[0], when[1])})`;
+    return `${thousands(times)} × ${kind}${span}`;
+  });
+}

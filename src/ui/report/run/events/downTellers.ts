@@ -1,0 +1,114 @@
+/** How a Sentinel’s beliefs that somebody is down are told. */
+
+import {
+  duringFailover,
+  eventsOf,
+  isFirstReport,
+  monitored,
+  near,
+  type StoryContext,
+  short,
+} from '../../../../analysis/explain/context.ts';
+import { parseDelay, parseInstance } from '../../../../domain/document/payload.ts';
+import type { RunEvent } from '../../../../domain/document/runDocument.ts';
+import { roughly, setting } from '../../../../util/text/numbers.ts';
+import type { Told } from './rows.ts';
+import { quorumWords } from './teller.ts';
+
+export function sdown(context: StoryContext, event: RunEvent): Told {
+  const { type, host, master } = parseInstance(event.message);
+  const first = isFirstReport(context, event, 10_000);
+  if (type !== 'master') return memberDown(context, type, host);
+  const downAfter = monitored(context, master)?.downAfterMs;
+  const [what, rule] = complaint(context, host, event.t);
+  const limit = downAfter === undefined ? 'down-after' : `${setting(downAfter)} (down-after)`;
+  return {
+    cell: 'SDOWN',
+    tone: 'bad',
+    key: `sdown:${host}`,
+    windowMs: 20,
+    text: first ? `${short(context, host)} ${what} for ${limit}` : '',
+    rule,
+  };
+}
+
+/** What the master did for too long, with the rule. */
+function complaint(context: StoryContext, host: string, at: number): readonly [string, string] {
+  const before = (name: string) => eventsOf(context, name).filter(({ node, t }) => node === host && t <= at);
+  if (before('disk-error').length > 0) return ['without a valid answer', 'S-PING-4'];
+  const isReplica = before('role-changed').at(-1)?.message.startsWith('replica') ?? false;
+  return isReplica ? ['a replica', 'S-SDOWN-5'] : ['silent', 'S-SDOWN-2'];
+}
+
+function memberDown(context: StoryContext, type: string, host: string): Told {
+  const what = type === 'slave' ? 'a replica' : 'a peer';
+  // S-HOST-2: a record of a name that did not resolve has no address.
+  const who = host === '' ? `${what} whose name is gone` : `${short(context, host)}, ${what},`;
+  return {
+    cell: `${short(context, host)} down`.trim().slice(0, 7),
+    tone: 'warn',
+    key: `sdown:${type}:${host}`,
+    windowMs: 2000,
+    text: `${who} is silent`,
+    rule: 'S-SDOWN-2',
+  };
+}
+
+export function sdownEnds(context: StoryContext, event: RunEvent): Told | null {
+  const { type, host } = parseInstance(event.message);
+  return {
+    cell: type === 'master' ? 'sees it' : `sees ${short(context, host)}`.slice(0, 7),
+    tone: 'good',
+    key: `seen:${type}:${host}`,
+    windowMs: 2500,
+    text: `${short(context, host)} answers again`,
+  };
+}
+
+export function odown(context: StoryContext, event: RunEvent): Told {
+  const { master } = parseInstance(event.message);
+  const starts = near(context, '+try-failover', event.node, event.t, 5) !== undefined;
+  const delayed = near(context, 'next-failover-delay', event.node, event.t, 5);
+  return {
+    cell: 'ODOWN',
+    tone: 'bad',
+    key: starts ? `try:${event.node}:${master}` : `odown:${event.node}:${master}`,
+    windowMs: 20,
+    text: delayed === undefined ? `${quorumWords(event.message)}: it is down` : delayedText(delayed),
+    rule: delayed === undefined ? 'S-ODOWN-2' : 'S-START-2',
+    rank: 1,
+  };
+}
+
+/** Its own attempt, or its vote for another, was too short a time ago. */
+function delayedText(delayed: RunEvent): string {
+  const from = parseDelay(delayed.message);
+  return from === null ? 'may not try itself yet' : `may try itself from ${roughly(from)}`;
+}
+
+export function failoverDelayed(context: StoryContext, event: RunEvent): Told | null {
+  if (near(context, '+odown', event.node, event.t, 5) !== undefined) return null;
+  const from = parseDelay(event.message);
+  const until = from === null ? '' : `, not before ${roughly(from)}`;
+  return {
+    cell: 'waits',
+    tone: 'warn',
+    key: `delay:${event.message}`,
+    windowMs: 100,
+    text: `too soon after the last attempt${until}`,
+    rule: 'S-START-2',
+  };
+}
+
+export function odownEnds(context: StoryContext, event: RunEvent): Told | null {
+  const { master } = parseInstance(event.message);
+  if (duringFailover(context, master, event.t)) return null;
+  return {
+    cell: '-ODOWN',
+    tone: 'good',
+    key: `odown-ends:${master}`,
+    windowMs: 1500,
+    text: 'no quorum any more that says it is down',
+    rule: 'S-ODOWN-3',
+  };
+}

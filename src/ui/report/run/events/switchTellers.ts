@@ -1,0 +1,98 @@
+/** How Sentinels learn of masters, replicas and peers, and put roles right. */
+
+import { eventsOf, near, type StoryContext, short } from '../../../../analysis/explain/context.ts';
+import { parseInstance, parseSwitch } from '../../../../domain/document/payload.ts';
+import type { RunEvent } from '../../../../domain/document/runDocument.ts';
+import type { Told } from './rows.ts';
+import type { Teller } from './teller.ts';
+
+export function switched(context: StoryContext, event: RunEvent): Told {
+  const { master, to } = parseSwitch(event.message);
+  const attempt = context.document.failovers.find(
+    (failover) =>
+      failover.leader === event.node && failover.switchAt === event.t && failover.master === master,
+  );
+  const others = eventsOf(context, '+switch-master').some(
+    (other) => other.node !== event.node && other.t < event.t && parseSwitch(other.message).to === to,
+  );
+  const name = short(context, to);
+  return {
+    cell: 'SWITCH',
+    tone: 'good',
+    key: attempt === undefined ? `spread:${master}` : `leader-switch:${event.node}:${event.t}`,
+    windowMs: 100,
+    text:
+      attempt !== undefined && others
+        ? 'last, as it waits for replicas'
+        : `clients that ask now find ${name}`,
+    rule: attempt === undefined ? 'S-HELLO-10' : 'S-SWITCH-2',
+    rank: 4,
+  };
+}
+
+export function converts(_context: StoryContext, event: RunEvent): Told {
+  const { host } = parseInstance(event.message);
+  return {
+    cell: 'demotes',
+    tone: 'good',
+    key: `demote:${host}`,
+    windowMs: 50,
+    text: 'seen as a master for over 8 s',
+    rule: 'S-ROLE-5',
+    rank: 4,
+  };
+}
+
+export function repairs(_context: StoryContext, event: RunEvent): Told {
+  const { host } = parseInstance(event.message);
+  return {
+    cell: 'repairs',
+    tone: 'good',
+    key: `demote:${host}`,
+    windowMs: 50,
+    text: 'it followed the wrong master',
+    rule: 'S-ROLE-6',
+    rank: 4,
+  };
+}
+
+export function reboot(context: StoryContext, event: RunEvent): Told {
+  const { host } = parseInstance(event.message);
+  return {
+    cell: 'reboot',
+    tone: 'warn',
+    key: `reboot:${host}`,
+    windowMs: 11_000,
+    text: `${short(context, host)} has a new run id`,
+    rule: 'S-INFO-3',
+  };
+}
+
+/** Sentinels that announce one address take each other's place whenever they say hello. */
+function isOverAndOver(context: StoryContext, { event, node }: RunEvent): boolean {
+  const former = eventsOf(context, event).filter((other) => other.node === node);
+  return former.length > new Set(former.map(({ message }) => parseInstance(message).name)).size;
+}
+
+export function displaced(context: StoryContext, event: RunEvent): Told {
+  const told = { cell: 'address', tone: 'warn', rule: 'S-HELLO-7' } as const;
+  if (isOverAndOver(context, event)) {
+    const text = 'several announce one address: of those, each knows who spoke last';
+    return { ...told, key: 'one-address', windowMs: Infinity, text };
+  }
+  const { host, port } = parseInstance(event.message);
+  const text = `a new Sentinel in the place of another: ${short(context, host)}, port ${port}`;
+  return { ...told, key: `${event.event}:${event.message}`, windowMs: 1500, text };
+}
+
+export function learned(cell: string, text: string, rule: string): Teller {
+  return (context, event) => {
+    const listedAnew =
+      near(context, '+switch-master', event.node, event.t, 5) ??
+      near(context, '+promoted-slave', event.node, event.t, 5);
+    if (listedAnew !== undefined) return null;
+    const former = near(context, '+sentinel-invalid-addr', event.node, event.t, 5);
+    if (former !== undefined && isOverAndOver(context, former)) return null;
+    return { cell, key: `learn:${cell}`, windowMs: 3000, text, rule };
+  };
+}

@@ -1,0 +1,24 @@
+import type { Finding } from '../../../analysis/test/search.ts';
+import type { Expectation } from '../../../domain/scenario/scenario.ts';
+import { limitOf } from '../../../experiment/requirements/requirements.ts';
+import { setting, span, thousands } from '../../../util/text/numbers.ts';
+
+function isTime({ kind }: Expectation): boolean {
+  return kind === 'downtime' || kind === 'failover';
+}
+
+/** What a limit was held against, in its unit. */
+export function measuredText(expectation: Expectation, value: number): string {
+  if (!Number.isFinite(value)) return 'none in time';
+  if (!isTime(expectation)) return thousands(value);
+  return value === 0 ? '0 s' : span(value);
+}
+
+/** What a percentile came to, in the unit of its requirement. */
+export function rankedText({ law, ranked }: Finding): string {
+  if (ranked === null || law.requirement === null) return '';
+  const { expectation, percentile } = law.requirement;
+  const limit = limitOf(expectation)!;
+  const limitText = isTime(expectation) ? setting(limit) : thousands(limit);
+  return `p${percentile} ${measuredText(expectation, ranked.value)}, limit ${limitText}`;
+}

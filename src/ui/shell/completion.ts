@@ -1,0 +1,55 @@
+/** What the Tab key offers: commands first, then names. */
+import { eventNames } from '../report/explain/glossary.ts';
+import { OWN_COMMANDS } from './ownCommands.ts';
+import type { Session } from './session.ts';
+
+const COMMANDS = [
+  'docker',
+  'docker compose',
+  'docker exec',
+  'docker logs',
+  'docker ps',
+  'redis-cli',
+  'sleep',
+];
+
+/** By what is typed before. */
+const NEXT: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/^docker compose $/, ['down', 'exec', 'logs', 'ps', 'restart', 'start', 'stop', 'up -d']],
+  [
+    /^docker $/,
+    ['compose', 'exec', 'inspect', 'kill', 'logs', 'pause', 'ps', 'restart', 'start', 'stop', 'unpause'],
+  ],
+  [
+    /redis-cli .*\bsentinel $/i,
+    [
+      'ckquorum',
+      'failover',
+      'get-master-addr-by-name',
+      'master',
+      'masters',
+      'replicas',
+      'reset',
+      'sentinels',
+    ],
+  ],
+  [/redis-cli .*\binfo $/i, ['clients', 'memory', 'persistence', 'replication', 'server', 'stats']],
+];
+
+function wordsAfter(before: string, { host: { site } }: Session): readonly string[] {
+  if (before === '') return [...Object.keys(OWN_COMMANDS), ...COMMANDS];
+  if (/^when $/.test(before)) return eventNames();
+  const next = NEXT.find(([pattern]) => pattern.test(before));
+  if (next !== undefined) return next[1];
+  const { redis, sentinels } = site.deployment;
+  const nodes = [...redis, ...sentinels].map(({ name }) => name);
+  return [...new Set([...site.boxes.map(({ name }) => name), ...nodes, 'redis-cli'])];
+}
+
+/** As node's readline wants it: what may stand in place of the last word, and that word. */
+export function completionsOf(line: string, session: Session): [string[], string] {
+  const last = /\S*$/.exec(line)![0];
+  const before = line.slice(0, line.length - last.length);
+  const found = wordsAfter(before, session).filter((word) => word.startsWith(last));
+  return [found.map((word) => `${word} `), last];
+}

@@ -1,0 +1,95 @@
+/** What the shell knows beside the commands of operators. */
+
+import { explainRun } from '../../analysis/explain/explain.ts';
+import { suggestion } from '../../util/parsing/nearest.ts';
+import { parseDuration } from '../../util/text/durations.ts';
+import { moment, setting } from '../../util/text/numbers.ts';
+import { eventNames } from '../report/explain/glossary.ts';
+import { explanationText } from '../report/explain/text.ts';
+import type { OwnCommand, Session } from './session.ts';
+
+/** Whoever waits for something gives up after so long. */
+const LONGEST_WAIT_MS = 600_000;
+
+function durationIn(text: string | undefined): number | null {
+  return text === undefined ? null : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
+}
+
+function wait(session: Session, [text]: readonly string[]): string {
+  const us = durationIn(text);
+  if (us === null) return `wait ${text ?? ''}: a duration is expected, such as wait 10s\n`;
+  session.pass(us);
+  return '';
+}
+
+function eventCalled(text: string): string | undefined {
+  const names = eventNames();
+  return [text, `+${text}`, `-${text}`].find((name) => names.includes(name));
+}
+
+function when(session: Session, [text = '', node]: readonly string[]): string {
+  const event = eventCalled(text);
+  if (event === undefined) {
+    const hint = suggestion(text, eventNames());
+    return `when ${text}: an event is expected, such as when +switch-master${hint === '' ? '' : `; ${hint}`}\n`;
+  }
+  const { site } = session.host;
+  const { announcements } = site.play.recorder;
+  let seen = announcements.length;
+  let isThere = false;
+  const isHeard = () => {
+    isThere ||= announcements
+      .slice(seen)
+      .some((each) => each.event === event && (node === undefined || each.node === node));
+    seen = announcements.length;
+    return isThere;
+  };
+  if (site.passUntil(isHeard, LONGEST_WAIT_MS)) return '';
+  return `no ${event} in ${setting(LONGEST_WAIT_MS)}\n`;
+}
+
+async function back(session: Session, [text]: readonly string[]): Promise<string> {
+  const us = durationIn(text);
+  if (us === null) return `back ${text ?? ''}: a duration is expected, such as back 5s\n`;
+  if (session.opening.drill !== undefined) return 'There is no way back in a drill.\n';
+  const under = await session.goBack(Math.max(0, session.nowUs - us));
+  const at = moment(session.nowUs / 1000);
+  return under === null ? `back at ${at}\n` : `back at ${at}, before: ${under}\n`;
+}
+
+function why(session: Session): string {
+  const { seed, paint } = session.opening;
+  const { prepared, nowUs } = session.host.site.play;
+  const scenario = { ...prepared.scenario, durationUs: nowUs };
+  const { findings, ...about } = explainRun({ ...prepared, scenario }, seed);
+  const text = explanationText({ ...about, findings }, paint);
+  // Its first lines are about the run, which whoever types knows.
+  return `${text.slice(text.indexOf('\n\n') + 2)}\n`;
+}
+
+function help(): string {
+  const rows = Object.values(OWN_COMMANDS).map(({ usage, about }) => `  ${usage.padEnd(24)}${about}\n`);
+  return `${rows.join('')}Anything else is typed at the host: docker, docker compose, redis-cli, and a shell.\n`;
+}
+
+export const OWN_COMMANDS: Readonly<Record<string, OwnCommand>> = {
+  wait: { usage: 'wait 10s', about: 'lets time pass', run: wait },
+  when: { usage: 'when +switch-master', about: 'lets time pass until that happens', run: when },
+  back: { usage: 'back 5s', about: 'goes back in time, and forgets what was typed since', run: back },
+  why: { usage: 'why', about: 'why it failed over, or did not; what refused or lost writes', run: why },
+  save: {
+    usage: 'save night.yaml',
+    about: 'writes what was done as a scenario for sentinelsim run',
+    run: ({ opening, host }, [file]) =>
+      file === undefined ? 'save: a file is expected, such as save night.yaml\n' : opening.saved(host, file),
+  },
+  help: { usage: 'help', about: 'this list', run: help },
+  exit: {
+    usage: 'exit',
+    about: 'ends the shell (as Ctrl-D does)',
+    run: (session) => {
+      session.isOver = true;
+      return '';
+    },
+  },
+};

@@ -1,0 +1,37 @@
+/** How figures of a year look: as many digits as mean something. */
+import { thousands } from './numbers.ts';
+
+/** `0.03`, `1.7`, `13`, `2,418`. */
+export function yearlyCount(value: number): string {
+  if (value >= 9.95) return thousands(Math.round(value));
+  if (value === 0) return '0';
+  return value >= 0.095 ? value.toFixed(1) : value.toPrecision(1);
+}
+
+const UNITS = [
+  ['days', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1000],
+] as const;
+
+function unitOf(ms: number): (typeof UNITS)[number] {
+  return UNITS.find(([, length]) => ms >= 1.95 * length) ?? UNITS[3];
+}
+
+/** `42 s`, `8.3 min`, `3.1 h`, `12 days`. */
+export function yearlySpan(ms: number): string {
+  const [unit, length] = unitOf(ms);
+  return `${yearlyCount(ms / length)} ${unit}`;
+}
+
+export function yearlyText(value: number, unit: 'ms' | 'count'): string {
+  return unit === 'ms' ? yearlySpan(value) : yearlyCount(value);
+}
+
+/** `8.3 ±0.2 min`. */
+export function withReach(value: number, reach: number, unit: 'ms' | 'count'): string {
+  if (unit === 'count') return `${yearlyCount(value)} ±${yearlyCount(reach)}`;
+  const [name, length] = unitOf(value);
+  return `${yearlyCount(value / length)} ±${yearlyCount(reach / length)} ${name}`;
+}

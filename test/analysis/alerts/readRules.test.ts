@@ -1,0 +1,64 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { sortFiles } from '../../../src/analysis/alerts/files.ts';
+import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+function read(...rules: readonly string[]) {
+  const folder = temporaryFolder();
+  const paths = rules.map((rule, place) => {
+    const path = join(folder, `${place}.yml`);
+    writeFileSync(path, `groups:\n  - name: a\n    rules:\n      - { ${rule} }\n`);
+    return path;
+  });
+  const problems: Diagnostic[] = [];
+  const { book } = sortFiles(paths, problems);
+  return { book, problems: problems.map(({ message }) => message) };
+}
+
+const down = "alert: Down, expr: 'redis_up == 0'";
+
+describe('rule files', () => {
+  it.each([
+    [`${down}, annotations: { a: '{{ $labels.instance }' }`, 'a template is not closed'],
+    [`${down}, annotations: { a: '{{ $label.instance }}' }`, 'a template has no variable $label'],
+    [`${down}, annotations: { a: '{{ $value | humanise }}' }`, 'a template has no function humanise'],
+    [`${down}, annotations: { a: '{{ if gt $value 1.0 }}' }`, 'has not as many {{ end }} as it needs'],
+    ["record: down, expr: 'redis_up == 0', for: 1m", 'a recording rule has no for'],
+    ["record: down, alert: Down, expr: 'redis_up == 0'", 'a rule is an alert, or it records'],
+    ["alert: Down, expression: 'redis_up == 0'", 'Prometheus knows no expression here'],
+  ])('%s is refused', (rule, message) => {
+    expect(() => read(rule)).toThrow(message);
+  });
+
+  it.each([
+    `${down}, annotations: { a: '{{ if gt $value 1.0 }}{{ printf "%.1f}}" $value }}{{ else if true }}b{{ end }}' }`,
+    `${down}, annotations: { a: '{{ range $i, $e := query "up" }}{{ $e.Labels.job | toUpper }}{{ end }}' }`,
+    `${down}, labels: { severity: '{{ with .Labels.job }}{{ . }}{{ end }}' }, keep_firing_for: 5m`,
+  ])('%s is taken', (rule) => {
+    expect(read(rule)).toMatchObject({ problems: [], book: { unjudged: [] } });
+  });
+
+  it.each([
+    ['rate(redis_cpu_sys_seconds_total[1m]) > 0.5', 'processor time is not simulated'],
+    ['redis_mem_fragmentation_ratio > 2', 'how memory is laid out'],
+    [
+      'redis_conected_slaves < 1',
+      'the Redis exporter has no redis_conected_slaves: did you mean redis_connected_slaves?',
+    ],
+    ['node_load1 > 4', 'node_load1 is not simulated'],
+  ])('%s is not judged, and it is said why', (expr, why) => {
+    const { book, problems } = read(`alert: A, expr: '${expr}'`, down);
+    expect(book.unjudged).toEqual([{ name: 'A', why: expect.stringContaining(why) }]);
+    expect(problems).toEqual([expect.stringContaining(why)]);
+  });
+
+  it('what one file records, the alerts of another may ask for', () => {
+    const { book } = read(
+      "alert: A, expr: 'redis:down > 0'",
+      "record: 'redis:down', expr: 'count(redis_up == 0)'",
+    );
+    expect(book).toMatchObject({ unjudged: [], groups: [{ rules: [{ name: 'A' }] }, { name: 'a' }] });
+  });
+});

@@ -1,0 +1,63 @@
+/** What `--fix` writes where a value stands in a compose file: that value, and nothing else. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { findingsOf } from '../../../src/analysis/check/findings.ts';
+import { mended } from '../../../src/analysis/check/fix.ts';
+import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { writeFiles } from '../../support/workspace.ts';
+
+function fixed(text: string): readonly string[] {
+  const folder = writeFiles({ 'compose.yaml': text });
+  const [file] = mended(findingsOf(inspect(folder, {})).findings);
+  const old = readFileSync(join(folder, 'compose.yaml'), 'utf8').split('\n');
+  return (file?.text ?? text).split('\n').filter((line, place) => line !== old[place]);
+}
+
+const SERVERS = `services:
+  master:
+    image: redis:7.2
+    command: ["redis-server", "--min-replicas-to-write", "1", "--min-replicas-max-lag", "30"] # a list
+  replica:
+    image: redis:7.2
+    command: redis-server --replicaof master 6379 --min-replicas-to-write 1 --min-replicas-max-lag 30
+`;
+
+const sentinel = (variables: string) => `${SERVERS}  sentinel:
+    image: bitnami/redis-sentinel:7.2
+    environment:
+      REDIS_MASTER_HOST: master
+      REDIS_SENTINEL_QUORUM: 1
+${variables}`;
+
+test('master, replica, 1 Sentinel of bitnami: variables get other values, comments and quotes stay', () => {
+  const lines = fixed(
+    sentinel(`      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: "60000" # slow
+      REDIS_SENTINEL_FAILOVER_TIMEOUT: 180000
+`),
+  );
+  expect(lines).toEqual([
+    '      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: "5000" # slow',
+    '      REDIS_SENTINEL_FAILOVER_TIMEOUT: 20000',
+  ]);
+});
+
+test('master, replica, 1 Sentinel of bitnami: arguments get other values, in a list and in a text', () => {
+  const lines = fixed(
+    sentinel(`      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: 5000
+      REDIS_SENTINEL_FAILOVER_TIMEOUT: 20000
+`),
+  );
+  expect(lines).toEqual([
+    '    command: ["redis-server", "--min-replicas-to-write", "1", "--min-replicas-max-lag", "3"] # a list',
+    '    command: redis-server --replicaof master 6379 --min-replicas-to-write 1 --min-replicas-max-lag 3',
+  ]);
+});
+
+test('master, replica, 1 Sentinel of bitnami: a default that stands nowhere is not written', () => {
+  const lines = fixed(`${SERVERS}  sentinel:
+    image: bitnami/redis-sentinel:7.2
+    environment: [REDIS_MASTER_HOST=master, REDIS_SENTINEL_QUORUM=1]
+`);
+  expect(lines.join()).not.toContain('SENTINEL');
+});

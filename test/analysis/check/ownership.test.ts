@@ -1,0 +1,39 @@
+/** Whether Redis may write its configuration file hangs on what a build does to the folder. */
+import { expect, test } from 'vitest';
+import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { rolesNotKept } from '../../../src/input/lint/rules/rolesNotKept.ts';
+import { writeFiles } from '../../support/workspace.ts';
+
+const COMPOSE = `
+services:
+  r1: { build: ., command: redis-server /conf/main.conf }
+  r2: { build: ., command: redis-server /conf/copy.conf }
+  s1: { image: "redis:7.2", command: redis-sentinel /data/sentinel.conf, volumes: [./watch:/data] }
+`;
+
+const messagesAfter = (step: string) =>
+  rolesNotKept
+    .find(
+      inspect(
+        writeFiles({
+          'compose.yaml': COMPOSE,
+          Dockerfile: `FROM redis:7.2\nCOPY conf /conf\n${step}\n`,
+          'conf/main.conf': 'appendonly yes\n',
+          'conf/copy.conf': 'replicaof r1 6379\n',
+          'watch/sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor m r1 6379 1\n',
+        }),
+        {},
+      ),
+    )
+    .map(({ message }) => message);
+
+test.each([
+  ['', 1],
+  ['RUN chmod -R 755 /conf', 1],
+  ['RUN chmod +x /conf/main.conf', 1],
+  ['RUN chmod -R 777 /conf', 0],
+  ['RUN chmod -R a+rwX /conf', 0],
+  ['RUN chown -R redis /conf', 0],
+])('after "%s" so many replicas forget their promotion: %i', (step, count) => {
+  expect(messagesAfter(step)).toHaveLength(count);
+});

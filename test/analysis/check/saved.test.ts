@@ -1,0 +1,53 @@
+/** The run behind a figure can be played again, and shows the same. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { findingsOf } from '../../../src/analysis/check/findings.ts';
+import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { longestGapMs } from '../../../src/domain/metrics/figures.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { saveRuns } from '../../../src/ui/cli/savedRuns.ts';
+import { writeFiles } from '../../support/workspace.ts';
+import { TABLE, withChanges } from './table.ts';
+
+/** In each of them the deployment is another one than the files say. */
+const CHANGED = [
+  'bad-directive',
+  'tls-one-sided',
+  'data-folder-shared',
+  'sentinel-config-shared',
+  'sentinel-state-lost',
+  'address-not-fixed',
+  'no-data-volume',
+  'client-defaults',
+];
+
+test.each(CHANGED)('%s: the saved scenario has the figures of the finding', (id) => {
+  const folder = writeFiles(withChanges(TABLE.rules[id]!.yes));
+  const { findings } = findingsOf(inspect(folder, {}));
+  const { played } = findings.find(({ rule }) => rule.id === id)!;
+  saveRuns(findings, folder);
+  const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
+  const [client] = document.clients;
+  if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
+  else expect(Math.round(longestGapMs([client!]))).toBe(played!.withoutWritesMs);
+});
+
+test('a run behind two findings is saved once, and no password with it', () => {
+  const folder = writeFiles(
+    withChanges([
+      'compose.yaml: allow: → promise: 5s ¶ allow:',
+      's*/sentinel.conf: m 5000 → m 20000',
+      's*/sentinel.conf: + sentinel auth-pass m hunter2',
+      'r*/redis.conf: + requirepass hunter2',
+      'r*/redis.conf: + masterauth hunter2',
+    ]),
+  );
+  const { findings } = findingsOf(inspect(folder, {}));
+  const shown = findings.filter(({ played }) => played !== undefined).map(({ rule }) => rule.id);
+  expect(shown).toEqual(['slower-than-promised', 'slow-detection']);
+  const file = join(folder, 'slower-than-promised.yaml');
+  expect(saveRuns(findings, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
+  expect(readFileSync(file, 'utf8')).not.toContain('hunter2');
+});

@@ -1,0 +1,24 @@
+/** Studies of the example deployment, as the command line asks for them. */
+import { readDimension } from '../../../src/analysis/study/dimensions.ts';
+import { planStudy } from '../../../src/analysis/study/plan.ts';
+import type { Study } from '../../../src/analysis/study/study.ts';
+import type { Question } from '../../../src/analysis/study/studyFile.ts';
+
+export const EXAMPLE = 'examples/redis-ha';
+
+export function asked(vary: readonly string[], more: Partial<Question> = {}): Question {
+  return {
+    question: null,
+    places: [{ path: EXAMPLE, reading: {} }],
+    dimensions: vary.map((text) => readDimension(text, [])!),
+    named: [],
+    faults: null,
+    require: [],
+    application: null,
+    ...more,
+  };
+}
+
+export function studyOf(vary: readonly string[], more: Partial<Question> = {}, runs = 200): Study {
+  return planStudy(asked(vary, more), { seed: 1, runs, timeMs: null, build: 'test', command: '' });
+}

@@ -1,0 +1,51 @@
+/** Real servers and Sentinels for the queue of a test. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { temporaryFolder } from '../../../support/temporaryFolder.ts';
+
+const PROGRAMS = ['redis-server', 'redis-sentinel'];
+
+export const hasRedis = PROGRAMS.every((program) => spawnSync(program, ['--version']).status === 0);
+
+const started: ChildProcess[] = [];
+
+/** It ends with the test. */
+export function start(command: string, words: readonly string[]): ChildProcess {
+  const child = spawn(command, words, { stdio: 'ignore' });
+  started.push(child);
+  return child;
+}
+
+export async function endAll(): Promise<void> {
+  const running = started
+    .splice(0)
+    .filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
+  const ended = running.map((child) => new Promise((resolve) => child.once('exit', resolve)));
+  for (const child of running) child.kill('SIGKILL');
+  await Promise.all(ended);
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer();
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as AddressInfo;
+  await new Promise((resolve) => server.close(resolve));
+  return port;
+}
+
+export interface Server {
+  readonly port: number;
+  readonly child: ChildProcess;
+}
+
+/** `lines` of its configuration file, which Sentinel rewrites. */
+export async function startServer(program: string, lines: readonly string[]): Promise<Server> {
+  const port = await freePort();
+  const folder = join(temporaryFolder(), 'data');
+  mkdirSync(folder);
+  const file = join(folder, 'server.conf');
+  writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...lines, ''].join('\n'));
+  return { port, child: start(program, [file]) };
+}

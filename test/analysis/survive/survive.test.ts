@@ -1,0 +1,98 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { playing as performer } from '../../../src/analysis/survive/playing.ts';
+import { type Survival, survive } from '../../../src/analysis/survive/survive.ts';
+import { Workers } from '../../../src/experiment/pool/workers.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { surviveJson } from '../../../src/ui/report/survive/json.ts';
+import { survivePage } from '../../../src/ui/report/survive/page.ts';
+import { surviveText } from '../../../src/ui/report/survive/text.ts';
+import { createPaint } from '../../../src/util/text/paint.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const NO_WORKER = new URL('./no-such-worker.js', import.meta.url);
+
+async function survivalOf(path: string, stop = new AbortController().signal): Promise<Survival> {
+  const workers = new Workers(performer(), { name: 'survive', data: null }, NO_WORKER);
+  const [first] = await survive(prepare(path), { seed: 1, runs: 1, workers, stop, progress: () => {} });
+  return first!;
+}
+
+describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
+  // Played once, in the time of the first test.
+  let playing: Promise<Survival> | undefined;
+  const played = () => (playing ??= survivalOf('examples/redis-ha'));
+
+  test('survive every loss of one, and not of two machines', async () => {
+    const survival = await played();
+    expect(survival.one.survived).toBe(survival.one.all);
+    expect(survival.two.survived).toBeLessThan(survival.two.all);
+    const machines = survival.lines.find(({ what }) =>
+      what.includes('the master’s machine and another machine'),
+    );
+    expect(machines).toMatchObject({ isSurvived: false, isMasterLost: true });
+    expect(machines!.why).toBe('one of 3 Sentinels can still agree on a new master, and it takes two');
+  });
+
+  test('every loss is in one line, and what is not survived comes first', async () => {
+    const { lines, one, two } = await played();
+    expect(lines.flatMap(({ losses }) => losses)).toHaveLength(one.all + two.all);
+    const marks = lines.map(({ isSurvived }) => isSurvived);
+    expect(marks).toEqual([...marks].sort((a, b) => Number(a) - Number(b)));
+  });
+
+  test('survive more once no Sentinel shares the machine of the master', async () => {
+    const { change, two } = await played();
+    expect(change!.text).toBe('Move redis-sentinel-1 to a machine of its own');
+    expect(change!.two.all - change!.two.survived).toBeLessThan(two.all - two.survived);
+  });
+
+  test('are drawn as a map: every node, and which two machines cannot be lost together', async () => {
+    const page = survivePage([await played()]);
+    const [, drawn = ''] = /<svg class="wide"(.*?)<\/svg>/s.exec(page) ?? [];
+    for (const name of ['redis-master', 'redis-replica-2', 'redis-sentinel-3'])
+      expect(drawn).toContain(`>${name}</text>`);
+    expect(drawn.match(/>✗</g)).toHaveLength(3);
+    expect(page).not.toContain('<script');
+  });
+
+  test('are told at 100 columns, and as JSON', async () => {
+    const survival = await played();
+    const text = surviveText([survival], createPaint(false));
+    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
+    expect(text).toContain('It survives every loss of one and');
+    expect(JSON.parse(surviveJson([survival])).schema).toBe('sentinelsim/survival/1');
+  });
+});
+
+test('1 master, 1 replica, 1 Sentinel with quorum 2: nobody replaces the master, and the line to mend is named', async () => {
+  const survival = await survivalOf('test/deployments/one-sentinel');
+  const [first] = survival.lines;
+  expect(first!.isSurvived).toBe(false);
+  expect(first!.why).toContain('quorum 2 needs two Sentinels, and there is one');
+  expect(first!.why).toContain('sentinel.conf:3');
+  expect(survival.change!.text).toBe('Set quorum 1');
+});
+
+test('1 master without masterauth, 1 replica, 3 Sentinels: it is replaced and cannot follow, which one line mends', async () => {
+  const sentinel = [
+    'sentinel resolve-hostnames yes',
+    'sentinel monitor mymaster r1 6379 2',
+    'sentinel down-after-milliseconds mymaster 5000',
+    'sentinel auth-pass mymaster secret',
+  ];
+  const redis = {
+    r1: ['requirepass secret'],
+    r2: ['replicaof r1 6379', 'requirepass secret', 'masterauth secret'],
+  };
+  const file = join(temporaryFolder(), 'locked.yaml');
+  const topology = { redis, sentinels: { s1: sentinel, s2: sentinel, s3: sentinel } };
+  writeFileSync(file, JSON.stringify({ name: 'locked', topology, duration: '10s' }));
+  const { lines, change } = await survivalOf(file);
+  const master = lines.find(({ what }) => what.includes('the master'))!;
+  // What is lost beside it adds nothing to its figures.
+  expect(master.fate.runs).toBeLessThan(master.losses.length);
+  expect(master.fate).toMatchObject({ replaced: master.fate.runs, stuck: master.fate.runs });
+  expect(change!.text).toBe('Set the same masterauth on all servers');
+});

@@ -1,0 +1,56 @@
+/** The table of docs/waiting.md; `UPDATE_GOLDEN=1` renews it. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { LIBRARIES } from '../../models/client/libraries/index.ts';
+import type { RunClient } from '../../src/domain/document/runDocument.ts';
+import { roughly } from '../../src/util/text/numbers.ts';
+import { play } from '../support/play.ts';
+
+const PAGE = 'docs/waiting.md';
+const DURATION_S = 90;
+
+const FAULTS: Readonly<Record<string, readonly object[]>> = {
+  'the master crashes': [{ at: '0s', kill: 'r1' }],
+  'it hangs for 40 s': [{ at: '0s', pause: 'r1', for: '40s' }],
+  'its machine is gone': [{ at: '0s', 'power-off': 'r1' }],
+};
+
+const TASKS = { BLPOP: { blpop: 'jobs' }, SUBSCRIBE: { listen: 'news' } };
+
+const WAITERS = Object.entries(TASKS).flatMap(([command, task]) =>
+  Object.keys(LIBRARIES).map((like) => ({ name: `${command}-${like}`, like, ...task })),
+);
+
+/** Gaps that meet are one outage: a hung master speaks once when it is back. */
+function outageText({ received }: RunClient): string {
+  const [first, ...others] = received!.gaps.filter(([, until]) => until > 0);
+  let [from, until] = first!;
+  for (const gap of others) if (gap[0] - until < 1000) until = gap[1];
+  return until >= DURATION_S * 1000 ? `**over ${DURATION_S} s**` : roughly(until - from);
+}
+
+function tableText(): string {
+  const senders = [
+    { name: 'producer', discover: 'sentinel', rpush: 'jobs', write: '20ms' },
+    { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' },
+  ];
+  const columns = Object.values(FAULTS).map((timeline) => {
+    const { clients } = play({ clients: [...senders, ...WAITERS], timeline, durationS: DURATION_S });
+    return new Map(clients.slice(senders.length).map((client) => [client.name, outageText(client)]));
+  });
+  const rows = WAITERS.map(({ name, like }) => [
+    `${name.split('-')[0]} with ${like}`,
+    ...columns.map((column) => column.get(name)!),
+  ]);
+  const heads = ['', ...Object.keys(FAULTS)];
+  return [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
+
+test('docs/waiting.md: the table says what libraries that wait see of a failover', () => {
+  const page = readFileSync(PAGE, 'utf8');
+  const [before, rest] = page.split('<!-- waits -->\n') as [string, string];
+  const [, after] = rest.split('<!-- /waits -->') as [string, string];
+  const renewed = `${before}<!-- waits -->\n${tableText()}\n<!-- /waits -->${after}`;
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, renewed);
+  else expect(page).toBe(renewed);
+});

@@ -1,0 +1,69 @@
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import { applicationAt, askerAt, operatorAt } from '../../../src/domain/deployment/credentials.ts';
+import { parseScenario } from '../../../src/input/load/load.ts';
+import { failoverTest } from '../../../src/simulation/run/failoverTest.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+
+const SENTINEL = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 2'];
+
+/** 1 master with these lines, its replica, and 3 sentinels. */
+function deploymentOf(lines: readonly string[], sentinel: readonly string[] = []) {
+  const own = [...SENTINEL, 'sentinel down-after-milliseconds m 5000', ...sentinel];
+  const topology = {
+    redis: { r1: lines, r2: ['replicaof r1 6379', ...lines] },
+    sentinels: { s1: own, s2: own, s3: own },
+  };
+  const text = JSON.stringify({ name: 'x', topology, timeline: [], duration: '1s' });
+  return parseScenario(text, 'x.yaml').deployment;
+}
+
+const digest = createHash('sha256').update('secret').digest('hex');
+const REPLICATION = ['user copy on >pw +psync +replconf', 'masteruser copy', 'masterauth pw'];
+const WATCHMAN = 'user watch on >pw allchannels +@all -@write';
+
+test.each([
+  [[], { user: null, password: null }],
+  [['requirepass pw', 'user app on >x ~* +@all'], { user: null, password: 'pw' }],
+  [['user default on nopass ~* +@all'], { user: null, password: null }],
+  [['user default on nopass +@read ~*', 'user w on >x %W~a* +set'], { user: 'w', password: 'x' }],
+  [
+    ['user default off', 'user a on >x +@all', 'user b >x ~* +@all', 'user c on nopass ~* +@all'],
+    { user: 'c', password: 'c' },
+  ],
+  [['user default off'], { user: null, password: null }],
+])('1 master with %j: an application logs in as the first user that may write', (lines, expected) => {
+  expect(applicationAt(deploymentOf(lines).redis[0]!.config)).toEqual(expected);
+});
+
+test('an operator is whoever may do the most', () => {
+  const lines = ['user default off', 'user app on >a ~* +@write', 'user root on >r ~* &* +@all'];
+  const { redis, sentinels } = deploymentOf(lines, ['requirepass s']);
+  expect(operatorAt(redis[0]!)).toEqual({ user: 'root', password: 'r' });
+  expect(operatorAt(sentinels[0]!)).toEqual({ user: null, password: 's' });
+});
+
+test('who asks a Sentinel for the master needs no keys there', () => {
+  const lines = ['user default off', 'user ask on >a +sentinel|get-master-addr-by-name'];
+  expect(askerAt(deploymentOf([], lines).sentinels[0]!.config)).toEqual({ user: 'ask', password: 'a' });
+});
+
+test('1 master, 1 replica, 3 sentinels, passwords as SHA-256: the built-in test writes and reads as the application', () => {
+  const lines = [
+    'user default off',
+    `user app on #${digest} ~cal:* +@all -@dangerous`,
+    ...REPLICATION,
+    WATCHMAN,
+  ];
+  const deployment = deploymentOf(lines, ['sentinel auth-user m watch', 'sentinel auth-pass m pw']);
+  const run = simulate({ scenario: failoverTest(deployment), isDeployment: true, path: '' }, 1);
+  expect(run.tests.flatMap(({ steps }) => steps).map(({ verdict }) => verdict)).not.toContain(false);
+});
+
+test('SHA-256 of texts of any length', () => {
+  for (const length of [0, 1, 55, 56, 63, 64, 65, 119, 120, 1000]) {
+    const text = 'ü'.repeat(length);
+    expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));
+  }
+});

@@ -1,0 +1,44 @@
+/** The figures of runs on 1 master, 2 replicas and 3 sentinels with down-after 5 s. */
+import { expect, test } from 'vitest';
+import { figuresOf } from '../../../src/domain/metrics/figures.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { play } from '../../support/play.ts';
+
+test('a master that died and comes back takes writes beside the new one until it is demoted', () => {
+  const run = play({
+    timeline: [
+      { at: '0s', kill: 'r1' },
+      { at: '30s', start: 'r1' },
+    ],
+    durationS: 50,
+  });
+  const [ready, demoted] = ['ready', 'role-changed'].map(
+    (name) => run.events.find(({ node, event }) => node === 'r1' && event === name)!.t,
+  );
+  const { twoMasters, needless, failovers, downtime, lost, ...figures } = figuresOf(run);
+  expect(twoMasters).toBeCloseTo(demoted! - ready!, 1);
+  expect(twoMasters).toBeGreaterThan(8000);
+  expect({ needless, failovers, lost }).toEqual({ needless: 0, failovers: 1, lost: 0 });
+  const { detect, agree, elect, promote, notice, spread } = figures;
+  const phases = [detect, agree, elect, promote, notice, spread].map(Number);
+  expect(phases.reduce((sum, ms) => sum + ms, 0)).toBeCloseTo(figures.switch!, 1);
+  expect(downtime).toBeGreaterThan(5000);
+});
+
+test('the failover of a master that had only stalled is a needless one', () => {
+  const run = play({ timeline: [{ at: '0s', pause: 'r1', for: '8s' }] });
+  expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 1 });
+  const cutOff = play({ timeline: [{ at: '0s', isolate: 'r1', for: '8s' }] });
+  expect(figuresOf(cutOff)).toMatchObject({ failovers: 1, needless: 0 });
+});
+
+test('a planned failover is none of the needless ones', () => {
+  const run = play({ timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }] });
+  expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 0 });
+});
+
+test('the same with min-replicas-to-write 1: it has no replicas when it comes back, and refuses writes at once (R-MINREP-3)', () => {
+  const prepared = prepare('examples/redis-ha');
+  for (const seed of [1, 38]) expect(figuresOf(simulate(prepared, seed).document).twoMasters).toBe(0);
+});

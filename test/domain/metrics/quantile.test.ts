@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { median, quantile } from '../../../src/domain/metrics/quantile.ts';
+
+const upTo = (most: number) => Array.from({ length: most }, (_, index) => index + 1);
+
+it('takes the nearest rank: of 200 values p95 is the 190th', () => {
+  expect([0, 50, 95, 99.5, 100].map((percent) => quantile(upTo(200), percent))).toEqual([
+    1, 100, 190, 199, 200,
+  ]);
+  expect(quantile(upTo(100), 7)).toBe(7);
+  expect(quantile([], 50)).toBeUndefined();
+});
+
+it('gives a median that is one of the values', () => {
+  expect([median([3, 1, 2]), median([4, 1, 2, 3])]).toEqual([2, 2]);
+});

@@ -1,0 +1,186 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
+import { readConfFolder } from '../../../src/input/conf/confFolder.ts';
+import { loadScenario } from '../../../src/input/load/load.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import type { Problems } from '../../../src/util/parsing/problems.ts';
+import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.ts';
+
+const MONITOR = 'sentinel monitor m 10.0.0.1 6379 2\n';
+const REPLICA = 'protected-mode no\nreplicaof 10.0.0.1 6379\n';
+const THREE: Files = {
+  'redis-1.conf': 'protected-mode no\n',
+  'redis-2.conf': REPLICA,
+  'redis-3.conf': REPLICA,
+  'sentinel-1.conf': MONITOR,
+  'sentinel-2.conf': MONITOR,
+};
+
+function load(files: Files, hosts: Readonly<Record<string, string>> = {}): Deployment {
+  return loadDeployment(writeFiles(files), { hosts: new Map(Object.entries(hosts)) });
+}
+
+/** Message and way out of each error. */
+function errorsOf(files: Files, hosts: Readonly<Record<string, string>> = {}): readonly string[] {
+  return diagnosticsOf(() => load(files, hosts)).map(({ message, hint }) => `${message}; ${hint}`);
+}
+
+function notesOf({ notes }: Deployment): readonly string[] {
+  return notes.filter(({ severity }) => severity === 'note').map(({ message }) => message);
+}
+
+describe('a folder of configuration files', () => {
+  test('each file is a node, and the only master is the one that all others name', () => {
+    const deployment = load(THREE);
+    expect(deployment.redis.map(({ name }) => name)).toEqual(['redis-1', 'redis-2', 'redis-3']);
+    expect(deployment.sentinels.map(({ name }) => name)).toEqual(['sentinel-1', 'sentinel-2']);
+    expect(deployment.addresses).toEqual(new Map([['redis-1', '10.0.0.1']]));
+    expect(notesOf(deployment)).toEqual([
+      'guessed from the files: redis-1 on 10.0.0.1; redis-2, redis-3, sentinel-1, sentinel-2 on machines of their own',
+    ]);
+  });
+
+  test('Sentinels that have met noted where the others are', () => {
+    const id = (digit: string) => digit.repeat(40);
+    const known = (address: string, port: number, digit: string) =>
+      `sentinel known-sentinel m ${address} ${port} ${id(digit)}\n`;
+    const deployment = load({
+      ...THREE,
+      'sentinel-1.conf': `port 26379\nsentinel myid ${id('a')}\n${MONITOR}${known('10.0.0.1', 26380, 'b')}`,
+      'sentinel-2.conf': `port 26380\nsentinel myid ${id('b')}\n${MONITOR}${known('10.0.0.9', 26379, 'a')}`,
+    });
+    expect(deployment.addresses).toEqual(
+      new Map([
+        ['redis-1', '10.0.0.1'],
+        ['sentinel-1', '10.0.0.9'],
+      ]),
+    );
+    expect(deployment.wiring.shared).toEqual(new Map([['10.0.0.1', ['redis-1', 'sentinel-2']]]));
+  });
+
+  test('what is said of the hosts is no guess', () => {
+    const hosts = { 'redis-1': '10.0.0.1', 'redis-2': '10.0.0.2', 'redis-3': '10.0.0.3' };
+    const deployment = load(THREE, { ...hosts, 'sentinel-1': '10.0.0.1', 'sentinel-2': '10.0.0.2' });
+    expect(deployment.wiring.shared).toEqual(
+      new Map([
+        ['10.0.0.1', ['redis-1', 'sentinel-1']],
+        ['10.0.0.2', ['redis-2', 'sentinel-2']],
+      ]),
+    );
+    expect(notesOf(deployment)).toEqual([]);
+  });
+
+  test('a folder for each machine: its files run there, on the address that one of them listens on', () => {
+    const files: Files = {
+      'a/redis.conf': 'bind 127.0.0.1 10.0.0.1\nprotected-mode no\n',
+      'a/sentinel.conf': MONITOR,
+      'b/redis.conf': `bind 127.0.0.1 10.0.0.2\n${REPLICA}`,
+      'b/sentinel.conf': MONITOR,
+    };
+    const { wiring, addresses } = load(files);
+    expect(wiring.shared).toEqual(
+      new Map([
+        ['a', ['a-redis', 'a-sentinel']],
+        ['b', ['b-redis', 'b-sentinel']],
+      ]),
+    );
+    expect([...addresses.values()]).toEqual(['10.0.0.1', '10.0.0.2']);
+  });
+
+  test('nodes that find each other at 127.0.0.1 share one machine', () => {
+    const problems: Problems = [];
+    const folder = writeFiles({
+      '6379.conf': 'port 6379\n',
+      '6380.conf': 'port 6380\nreplicaof 127.0.0.1 6379\n',
+      'sentinel.conf': 'sentinel monitor m localhost 6379 1\nsentinel resolve-hostnames yes\n',
+    });
+    const draft = readConfFolder(folder, new Map(), problems);
+    expect(draft?.wiring.shared).toEqual(new Map([['machine', ['6379', '6380', 'sentinel']]]));
+    expect(problems.map(({ message }) => message)).toEqual([
+      'guessed from the files: 6379, 6380, sentinel on one machine',
+    ]);
+  });
+
+  test('a scenario says where its files run', () => {
+    const scenario = [
+      'deployment: { path: ./conf, hosts: { redis-2: 10.0.0.2 } }',
+      'timeline: [{ at: 0s, kill: redis-1 }]',
+    ].join('\n');
+    const files = Object.entries(THREE).map(([name, text]) => [`conf/${name}`, text] as const);
+    const folder = writeFiles({ ...Object.fromEntries(files), 'kill.yaml': scenario });
+    const { deployment } = loadScenario(join(folder, 'kill.yaml'));
+    expect(Object.fromEntries(deployment.addresses)).toEqual({
+      'redis-1': '10.0.0.1',
+      'redis-2': '10.0.0.2',
+    });
+  });
+
+  test('other names of the master, replicas that a sentinel has noted, included files, other programs', () => {
+    const deployment = load({
+      '6379.conf': 'include /etc/redis/common.conf\n',
+      '6380.conf': 'port 6380\nreplicaof db1 6379\ninclude /etc/redis/common.conf\n',
+      'common.conf': 'protected-mode no\n',
+      'sentinel.conf': `${MONITOR}sentinel known-replica m 10.0.0.2 6380\n`,
+      'nginx.conf': 'worker_processes 4;\n',
+    });
+    expect(deployment.redis.map(({ name, config }) => [name, config.protectedMode])).toEqual([
+      ['6379', false],
+      ['6380', false],
+    ]);
+    expect(Object.fromEntries(deployment.aliases)).toEqual({ db1: '6379', '10.0.0.1': '6379' });
+    expect(Object.fromEntries(deployment.addresses)).toEqual({ '6380': '10.0.0.2' });
+  });
+});
+
+test('servers that let nobody in from other machines', () => {
+  const files: Files = {
+    'redis-1.conf': 'port 6379\n',
+    'redis-2.conf': 'replicaof 10.0.0.1 6379\n',
+    'redis-3.conf': `bind 127.0.0.1 -::1\n${REPLICA}`,
+    'sentinel.conf': MONITOR,
+  };
+  const warnings = load(files).notes.filter(({ rule }) => rule === 'replica-unusable');
+  expect(warnings.map(({ message }) => message)).toEqual([
+    'redis-3 answers to 127.0.0.1 only: no replica or Sentinel reaches it (replica-unusable)',
+    'redis-1 and redis-2 answer to nobody from elsewhere, being in protected mode without a password: no replica or Sentinel reaches them (replica-unusable)',
+  ]);
+});
+
+describe('a folder of configuration files that does not say enough', () => {
+  test('a master without a file', () => {
+    expect(errorsOf({ 'redis-2.conf': REPLICA, 'sentinel.conf': MONITOR })).toEqual([
+      'no file is that of the master 10.0.0.1:6379; there are redis-2 (port 6379), sentinel (port 26379); add its file to the folder',
+    ]);
+  });
+
+  test('a master that may be one of two', () => {
+    const files = { 'a.conf': 'port 6379\n', 'b.conf': 'port 6379\n', 'sentinel.conf': MONITOR };
+    expect(errorsOf(files)).toEqual([
+      'the master 10.0.0.1:6379 may be any of a (port 6379), b (port 6379); say which: --hosts a=10.0.0.1',
+    ]);
+  });
+
+  test('sentinels that all watch 127.0.0.1 from one port', () => {
+    const own = 'sentinel monitor m 127.0.0.1 6379 2\n';
+    expect(errorsOf({ 'redis.conf': 'port 6379\n', 's1.conf': own, 's2.conf': own })).toEqual([
+      's1 and s2 seem to run on one machine, and both listen on port 26379; say where they run: --hosts s1=ADDRESS,s2=ADDRESS',
+    ]);
+  });
+
+  test('hosts for a compose file', () => {
+    const files = {
+      'compose.yaml':
+        'services: { r1: { image: redis }, s1: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=r1] } }\n',
+    };
+    expect(errorsOf(files, { a: '10.0.0.1' })).toEqual([
+      'a compose file says itself where its services run; leave out --hosts',
+    ]);
+  });
+
+  test('a host for a file that is not there', () => {
+    expect(errorsOf(THREE, { 'redis-11': '10.0.0.1' })).toEqual([
+      '--hosts names redis-11, and there is no such file; did you mean redis-1?',
+    ]);
+  });
+});

@@ -1,0 +1,14 @@
+/** A container without others. */
+import type { Site } from '../../../src/input/docker/container.ts';
+
+export const ALONE: Site = {
+  name: 'r2',
+  service: 'r2',
+  machine: 'r2',
+  addresses: ['172.18.0.2'],
+  extraHosts: new Map(),
+  published: new Map(),
+  version: { product: 'redis', version: [7, 2] },
+  needs: [],
+  isRestarted: false,
+};

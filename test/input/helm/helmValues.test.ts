@@ -1,0 +1,127 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
+import { loadScenarioOrDeployment } from '../../../src/input/load/load.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { diagnosticsOf, writeFiles } from '../../support/workspace.ts';
+
+const HOST = 'redis-headless.default.svc.cluster.local';
+
+function load(values: string): Deployment {
+  return loadDeployment(writeFiles({ 'values.yaml': values }));
+}
+
+function messagesOf({ notes }: Deployment, severity: string): readonly string[] {
+  return notes
+    .filter((note) => note.severity === severity)
+    .map(({ at, message }) => `${at.line}: ${message}`);
+}
+
+describe("the values of bitnami's chart with Sentinels", () => {
+  test('three pods with a server and a Sentinel each, that know each other by name', () => {
+    const { redis, sentinels, wiring, aliases } = load('sentinel:\n  enabled: true\n');
+    expect(redis.map(({ name }) => name)).toEqual(['redis-node-0', 'redis-node-1', 'redis-node-2']);
+    expect(redis[1]!.config).toMatchObject({
+      replicaof: { host: `redis-node-0.${HOST}`, port: 6379 },
+      replicaAnnounceIp: `redis-node-1.${HOST}`,
+      appendonly: true,
+      save: [],
+    });
+    expect(sentinels[2]!.config).toMatchObject({
+      port: 26_379,
+      resolveHostnames: true,
+      announceHostnames: true,
+      announceIp: `redis-node-2.${HOST}`,
+      masters: [{ name: 'mymaster', quorum: 2, downAfterMs: 60_000, failoverTimeoutMs: 180_000 }],
+    });
+    expect(sentinels[0]!.config.requirepass).toBe(redis[0]!.config.requirepass);
+    expect(wiring.shared.get('redis-node-1')).toEqual(['redis-node-1', 'redis-node-1-sentinel']);
+    expect(aliases.get(`redis-node-2.${HOST}`)).toBe('redis-node-2');
+  });
+
+  test('its options reach the processes', () => {
+    const { redis, sentinels, addresses } = load(`
+fullnameOverride: cache
+useHostnames: false
+auth: { enabled: false }
+commonConfiguration: |-
+  maxmemory 1gb
+replica:
+  replicaCount: 2
+  configuration: min-replicas-to-write 1
+  disableCommands: [KEYS]
+  extraFlags: ["--hz 50"]
+  containerPorts: { redis: 6400 }
+master: { containerPorts: { redis: 6400 } }
+sentinel:
+  enabled: true
+  masterSet: cache
+  quorum: 1
+  downAfterMilliseconds: 5000
+  configuration: sentinel announce-hostnames no
+`);
+    expect([...addresses]).toEqual([
+      ['cache-node-0', '10.244.0.10'],
+      ['cache-node-1', '10.244.0.11'],
+    ]);
+    expect(redis[1]!.config).toMatchObject({
+      port: 6400,
+      replicaof: { host: '10.244.0.10', port: 6400 },
+      requirepass: '',
+      protectedMode: false,
+      maxmemoryBytes: 2 ** 30,
+      minReplicasToWrite: 1,
+      hz: 50,
+      appendonly: false,
+      renamedCommands: [['KEYS', '']],
+    });
+    expect(sentinels[0]!.config).toMatchObject({
+      announceHostnames: false,
+      requirepass: '',
+      masters: [{ name: 'cache', quorum: 1, downAfterMs: 5_000, port: 6400 }],
+    });
+  });
+
+  test('values among those of the chart that contains it', () => {
+    const path = join(
+      writeFiles({ 'production.yaml': 'replicas: 2\nredis:\n  sentinel: { enabled: true }\n' }),
+      'production.yaml',
+    );
+    const loaded = loadScenarioOrDeployment(path);
+    expect(loaded).toMatchObject({ kind: 'deployment', deployment: { redis: { length: 3 } } });
+  });
+
+  test('what is not followed is told at its place', () => {
+    const deployment = load(`sentinel:
+  enabled: true
+  externalAccess: { enabled: true }
+replica:
+  persistence: { enabled: false }
+  configuration: |-
+    maxmemory 1gb
+    maxmemory-policy {{ .Values.policy }}
+`);
+    const notes = messagesOf(deployment, 'note');
+    expect(notes[0]).toMatch(/^1: read as bitnami\/redis 23\.1\.1 installs it; /);
+    expect(notes.slice(1)).toEqual([
+      '3: sentinel.externalAccess.enabled: the nodes announce their names, not the load balancers',
+      '5: replica.persistence.enabled: here a node that starts again has its data, in the cluster they are gone with its pod',
+    ]);
+    expect(messagesOf(deployment, 'warning')).toContain(
+      '8: templates are not filled in: the line is left out',
+    );
+  });
+
+  test.each([
+    ['sentinel: { enabled: false }', 'the chart installs no Sentinel: nothing would fail over'],
+    ['architecture: standalone\nsentinel: { enabled: true }', 'the chart installs no Sentinel'],
+    [
+      'replica: { replicaCount: many }\nsentinel: { enabled: true }',
+      'replica.replicaCount is no number of nodes',
+    ],
+    ['sentinel: { enabled: true, quorum: 0 }', 'Quorum must be 1 or greater.'],
+  ])('%j is refused', (values, message) => {
+    const errors = diagnosticsOf(() => load(values));
+    expect(errors.map((error) => error.message)).toEqual([expect.stringContaining(message)]);
+  });
+});

@@ -1,0 +1,111 @@
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
+import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
+import { counterexampleText, type Origin, slug } from '../../../src/input/load/counterexampleFile.ts';
+import { parseScenario } from '../../../src/input/load/load.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+
+const NAMES = {
+  name: 'found',
+  about: 'breaks x: y',
+  expect: [],
+  head: ['sentinelsim run found.yaml --seed 1'],
+};
+
+function textOf(scenario: PreparedRun['scenario'], origin: Origin, folder = '.'): string {
+  return counterexampleText(scenario, origin, folder, NAMES);
+}
+
+/** What a run depends on: without names, and without places in files. */
+function essence({ deployment, ...scenario }: Scenario) {
+  const { redis, sentinels, boxes } = deployment;
+  const plain = (nodes: Deployment['redis'] | Deployment['sentinels']) =>
+    nodes.map(({ name, config, configFile, stopGraceMs }) => ({ name, config, configFile, stopGraceMs }));
+  const { name: _name, about: _about, ...rest } = scenario;
+  return { ...rest, redis: plain(redis), sentinels: plain(sentinels), boxes };
+}
+
+it('1 to 3 masters, 0 to 6 replicas, 1 to 9 sentinels: an arbitrary cluster is read back from its file as it was', () => {
+  fc.assert(
+    fc.property(clusterOf(), ({ prepared: { scenario } }) => {
+      const read = parseScenario(textOf(scenario, { kind: 'arbitrary' }), 'found.yaml');
+      const timeline = [...scenario.timeline].sort((a, b) => a.atUs - b.atUs);
+      expect(essence(read)).toEqual(essence({ ...scenario, timeline }));
+    }),
+    { numRuns: 150 },
+  );
+});
+
+describe('a counterexample around a deployment', () => {
+  const { scenario, path } = prepare('examples/redis-ha');
+  const timeline = [
+    { atUs: 1_500_000, verb: { do: 'isolate' as const, target: ['redis-master'], forUs: 20_000_000 } },
+  ];
+
+  it('refers to it by a path from its own folder, and has no key that says the usual', () => {
+    const text = textOf({ ...scenario, timeline }, { kind: 'deployment', path }, 'out');
+    expect(text).toBe(
+      [
+        '# sentinelsim run found.yaml --seed 1',
+        'name: found',
+        'about: "breaks x: y"',
+        'deployment: ../examples/redis-ha',
+        'clients:',
+        '  - { name: app, discover: sentinel, write: 100ms, password: odoo19_redis_pass }',
+        'duration: 60s',
+        'timeline:',
+        '  - { at: 1500ms, isolate: redis-master, for: 20s }',
+        '',
+      ].join('\n'),
+    );
+  });
+
+  it.each([
+    { least: 0.57, most: 0.57 },
+    { least: 0, most: 0.6 },
+  ])('keeps how busy the machine of an application is: %o', (busy) => {
+    const clients = [{ ...scenario.clients[0]!, library: { like: 'ioredis', options: {} }, busy }];
+    const text = textOf({ ...scenario, clients }, { kind: 'deployment', path });
+    expect(parseScenario(text, 'found.yaml').clients).toEqual(clients);
+  });
+
+  it.each([
+    ['.', './examples/redis-ha'],
+    ['examples/redis-ha', '.'],
+    ['examples/ci', '../redis-ha'],
+  ])('from %s it is %s', (folder, way) => {
+    expect(textOf(scenario, { kind: 'deployment', path }, folder)).toContain(`\ndeployment: ${way}\n`);
+  });
+});
+
+it('a counterexample of a scenario keeps its text, and replaces timeline and expectations', () => {
+  const source = [
+    '# yaml-language-server: $schema=../../scenario.schema.json',
+    '# mine',
+    'name: mine',
+    'deployment: ../redis-ha # ours',
+    'duration: 50s',
+    'timeline:',
+    '  - { at: 0s, kill: redis-master }',
+    'expect:',
+    '  - { failover: { within: 3s } }',
+    '',
+  ].join('\n');
+  const path = 'examples/scenarios/mine.yaml';
+  const { scenario } = prepare('examples/redis-ha');
+  const found = { ...scenario, durationUs: 50_000_000, timeline: [] };
+  const text = textOf(found, { kind: 'scenario', path, source }, join('examples', 'out'));
+  expect(text).toContain(
+    '# mine\nname: found\ndeployment: ../redis-ha # ours\nduration: 50s\ntimeline: []\n',
+  );
+  expect(text).not.toContain('expect');
+});
+
+it('a file is named after the law or the requirement', () => {
+  expect(slug('p99 downtime within 15s')).toBe('p99-downtime-within-15s');
+  expect(slug('{ event: { name: +tilt } }')).toBe('event-name-tilt');
+});

@@ -1,0 +1,106 @@
+/** One small deployment for each way in which people write one down, and what is true of it. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
+import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { mastersOf } from '../../../src/simulation/run/groups.ts';
+import { Play } from '../../../src/simulation/run/play.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { reportText } from '../../../src/ui/report/run/account.ts';
+import { diagnosticsOf } from '../../support/workspace.ts';
+
+const FOLDER = 'test/deployments';
+
+/** `expected.yaml` */
+interface Expected {
+  /** Where the compose file is that is read; none: beside this file. */
+  readonly folder?: string;
+  readonly master: string;
+  readonly replicas: readonly string[];
+  readonly sentinels: readonly string[];
+  readonly quorum?: number;
+  readonly downAfterMs?: number;
+  readonly password?: string;
+  /** Whether another node takes over when the master dies. */
+  readonly failsOver?: boolean;
+  /** What a server is when its container has just been started again. */
+  readonly startedAgain?: Readonly<Record<string, 'master' | 'replica'>>;
+  /** What the first lines of its account say. */
+  readonly says?: string;
+  /** What whoever loads it is told. */
+  readonly told?: string;
+  /** Why it does not start. */
+  readonly error?: string;
+}
+
+function factsOf({ redis, sentinels }: Deployment, expected: Expected): Partial<Expected> {
+  const [master] = sentinels[0]!.config.masters;
+  const facts = {
+    quorum: master!.quorum,
+    downAfterMs: master!.downAfterMs,
+    password: redis[0]!.config.requirepass,
+  };
+  return Object.fromEntries(Object.entries(facts).filter(([name]) => name in expected));
+}
+
+describe.each(readdirSync(FOLDER))('%s', (name) => {
+  const expected: Expected = parse(readFileSync(join(FOLDER, name, 'expected.yaml'), 'utf8'));
+  const folder = join(FOLDER, name, expected.folder ?? '');
+
+  if (expected.error !== undefined) {
+    test('does not start, and says why', () => {
+      const text = JSON.stringify(diagnosticsOf(() => loadDeployment(folder)));
+      expect(text).toMatch(expected.error!);
+    });
+    return;
+  }
+
+  test('has the nodes and settings that its containers have', () => {
+    const deployment = loadDeployment(folder);
+    const {
+      folder: _,
+      failsOver,
+      startedAgain: _1,
+      says,
+      told = '',
+      master,
+      replicas,
+      sentinels,
+      ...facts
+    } = expected;
+    expect(deployment.redis.map((node) => node.name)).toEqual(expect.arrayContaining([master, ...replicas]));
+    expect(mastersOf(deployment).filter((node) => [master, ...replicas].includes(node))).toEqual([master]);
+    expect(deployment.sentinels.map((node) => node.name)).toEqual(sentinels);
+    expect(factsOf(deployment, expected)).toEqual(facts);
+    expect(JSON.stringify(deployment.notes)).toContain(told);
+  });
+
+  test('its replicas follow the master, and a failover comes where it should', () => {
+    const prepared = prepare(folder);
+    const { document, tests } = simulate(prepared, 1);
+    const killed = document.actions.find((action) => action.do === 'kill');
+    expect(killed?.args[0]).toBe(expected.master);
+    expect(document.failovers.some(({ to }) => to !== null)).toBe(expected.failsOver ?? true);
+    if (expected.says === undefined) return;
+    const noFailover = whyNoFailover(explainRun(prepared, 1));
+    const { deployment } = prepared.scenario;
+    const context = { deployment, tests, noFailover, replay: '', speed: '' };
+    const [answer = '', condition = ''] = reportText(document, context, { colour: false }).split('\n\n');
+    expect(`${answer} ${condition}`.replaceAll('\n', ' ')).toContain(expected.says);
+  });
+
+  test.each(Object.entries(expected.startedAgain ?? {}))('%s starts again as a %s', (node, role) => {
+    const { scenario } = prepare(folder);
+    const play = new Play({ scenario: { ...scenario, timeline: [] }, isDeployment: false, path: '' }, 1);
+    play.runTo(0);
+    for (const verb of ['kill', 'start'] as const) {
+      play.do({ do: verb, target: [node] });
+      play.runTo(play.nowUs + 1_000_000);
+    }
+    expect(play.look(node)).toMatchObject([{ node, role }]);
+  });
+});

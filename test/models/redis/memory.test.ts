@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest';
+import { RedisLab } from '../../support/redisLab.ts';
+
+const FULL = "-OOM command not allowed when used memory > 'maxmemory'.";
+/** An empty server takes about a megabyte, and one of these a hundredth. */
+const SMALL = 'maxmemory 1100000';
+const REPLICA = 'replicaof r1 6379';
+const VALUE = 'x'.repeat(10_000);
+
+function fill(lab: RedisLab, keys: number): unknown[] {
+  return Array.from({ length: keys }, (_, index) => lab.ask('r1', `SET k${index} ${VALUE}`));
+}
+
+describe('maxmemory', () => {
+  test('1 master, noeviction: what would take more is refused, the rest is not', () => {
+    const lab = new RedisLab({ r1: [SMALL] });
+    expect(fill(lab, 15).at(-1)).toBe(FULL);
+    expect(lab.ask('r1', 'GET k0')).toBe(VALUE);
+    expect(lab.ask('r1', 'RPUSH list a')).toBe(FULL);
+    expect(lab.ask('r1', 'DEL k0 k1')).toBe(2);
+    expect(lab.ask('r1', 'SET a 1')).toBe('OK');
+  });
+
+  test('1 master, noeviction: more room is used at once', () => {
+    const lab = new RedisLab({ r1: [SMALL] });
+    fill(lab, 15);
+    lab.ask('r1', 'CONFIG SET maxmemory 2mb');
+    expect(lab.ask('r1', 'SET a 1')).toBe('OK');
+  });
+
+  test.each(['allkeys-lru', 'allkeys-random'])(
+    'master and replica, %s: both lose the same keys (R-LOSS-18)',
+    (policy) => {
+      const lab = new RedisLab({ r1: [SMALL, `maxmemory-policy ${policy}`], r2: [REPLICA] });
+      expect(new Set(fill(lab, 30))).toEqual(new Set(['OK']));
+      lab.run(0.1);
+      expect(lab.state('r1').counts.evicted).toBeGreaterThan(15);
+      expect(lab.ask('r1', 'DBSIZE')).toBeLessThan(15);
+      expect(lab.ask('r2', 'DBSIZE')).toBe(lab.ask('r1', 'DBSIZE'));
+    },
+  );
+
+  test('1 master, volatile-ttl: what expires first goes first, and what never does stays', () => {
+    const lab = new RedisLab({ r1: [SMALL, 'maxmemory-policy volatile-ttl'] });
+    lab.ask('r1', `SET late ${VALUE} EX 900`);
+    lab.ask('r1', `SET soon ${VALUE} EX 60`);
+    const answers = fill(lab, 15);
+    expect(lab.ask('r1', 'EXISTS late soon')).toBe(0);
+    expect(answers[0]).toBe('OK');
+    expect(answers.at(-1)).toBe(FULL);
+  });
+
+  test('master and replica: the replica ignores its own maxmemory until it is a master', () => {
+    const lab = new RedisLab({ r1: [], r2: [REPLICA, SMALL] });
+    fill(lab, 30);
+    lab.run(0.1);
+    expect(lab.ask('r2', 'DBSIZE')).toBe(30);
+    lab.ask('r2', 'REPLICAOF NO ONE');
+    expect(lab.ask('r2', 'SET a 1')).toBe(FULL);
+  });
+});

@@ -1,0 +1,30 @@
+/** The answers of a recording's name server, as Node's own resolver reads them. */
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { answerTo, nameIn } from '../../../scripts/record/dns.ts';
+
+const server = createSocket('udp4');
+const resolver = new Resolver();
+
+beforeAll(async () => {
+  server.on('message', (query, { port, address }) => {
+    server.send(answerTo(query, nameIn(query) === 'r1' ? '10.77.0.2' : null), port, address);
+  });
+  server.bind(0, '127.0.0.1');
+  await once(server, 'listening');
+  resolver.setServers([`127.0.0.1:${server.address().port}`]);
+});
+
+afterAll(() => server.close());
+
+test('a name has its address, whatever the size of its letters', async () => {
+  expect(await resolver.resolve4('r1')).toEqual(['10.77.0.2']);
+  expect(await resolver.resolve4('R1')).toEqual(['10.77.0.2']);
+});
+
+test('a name that is there has no IPv6 address, and one that is lost is not there', async () => {
+  await expect(resolver.resolve6('r1')).rejects.toMatchObject({ code: 'ENODATA' });
+  await expect(resolver.resolve4('r2')).rejects.toMatchObject({ code: 'ENOTFOUND' });
+});

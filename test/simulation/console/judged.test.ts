@@ -1,0 +1,53 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { consolePlay } from '../../../src/simulation/console/consolePlay.ts';
+import { AT_SENTINELS, AT_SERVERS } from './commands.ts';
+import { hasRedis, type RealCluster, shape, startCluster, typedHere, typedThere } from './judge.ts';
+
+const SCENARIO = `
+name: judged
+topology:
+  redis:
+    m: ["save 900 1"]
+    r: ["replicaof 10.77.130.221 6379"]
+  sentinels:
+    s: ["sentinel resolve-hostnames yes", "sentinel monitor mymaster m 6379 1"]
+duration: 1s
+`;
+
+describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: beside a real Redis 7.0.15', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-judged-'));
+  writeFileSync(join(folder, 'judged.yaml'), SCENARIO);
+  const play = consolePlay(prepare(join(folder, 'judged.yaml')), 1);
+  let real: RealCluster;
+
+  beforeAll(async () => {
+    real = await startCluster(folder);
+  }, 60_000);
+  afterAll(() => {
+    real.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  function both(line: string, node: string, port: number, options: readonly string[]) {
+    const [typed = '', input = ''] = line.split('<<');
+    const words = typed.split(' ').filter(Boolean);
+    const stdin = input.trim().replaceAll('\\n', '\n');
+    const here = typedHere(play, node, [...options, ...words], stdin);
+    const there = typedThere(port, words, stdin);
+    expect(shape(here), line).toEqual(shape(there));
+  }
+
+  test('redis-cli prints the same at a server', () => {
+    for (const line of AT_SERVERS) both(line, 'm', real.master, []);
+  }, 120_000);
+
+  test('redis-cli prints the same at a Sentinel', () => {
+    // Its connection was killed at the server.
+    play.runTo(play.nowUs + 5_000_000);
+    for (const line of AT_SENTINELS) both(line, 's', real.sentinel, ['-p', '26379']);
+  }, 120_000);
+});

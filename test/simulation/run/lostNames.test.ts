@@ -1,0 +1,90 @@
+/** Names of containers, and what look-ups of a lost one do, on 1 master, 2 replicas and 3 sentinels. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { slowNamesText } from '../../../src/analysis/clients/slowNames.ts';
+import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { play, told } from '../../support/play.ts';
+import { writeFiles } from '../../support/workspace.ts';
+
+const NODES = ['r1', 'r2', 'r3', 's1', 's2', 's3'];
+const addressOf = (name: string) => `10.5.0.${NODES.indexOf(name) + 10}`;
+
+/** A compose file whose nodes have fixed addresses, and call the master so. */
+function containers(master: string): string {
+  const sentinel = [
+    'sentinel resolve-hostnames yes',
+    `sentinel monitor mymaster ${master} 6379 2`,
+    'sentinel down-after-milliseconds mymaster 5000',
+    'sentinel failover-timeout mymaster 10000',
+  ].join('\n');
+  const services = NODES.map((name) => {
+    const isSentinel = name.startsWith('s');
+    const follows = name === 'r1' ? '' : ` --replicaof ${master} 6379`;
+    const command = isSentinel ? 'redis-sentinel /conf/sentinel.conf' : `redis-server${follows}`;
+    const volumes = isSentinel ? `, volumes: ["./${name}:/conf"]` : '';
+    const networks = `networks: { n: { ipv4_address: ${addressOf(name)} } }`;
+    return `  ${name}: { image: "redis:7", command: ${command}${volumes}, ${networks} }`;
+  });
+  const files = Object.fromEntries(['s1', 's2', 's3'].map((name) => [`${name}/sentinel.conf`, sentinel]));
+  return writeFiles({
+    ...files,
+    'compose.yaml': `services:\n${services.join('\n')}\nnetworks: { n: { ipam: { config: [{ subnet: 10.5.0.0/24 }] } } }\n`,
+  });
+}
+
+/** The built-in test: the master is killed at 0 s and started at 30 s. */
+const tested = (folder: string): RunDocument => simulate(prepare(join(folder, 'compose.yaml')), 1).document;
+
+describe('containers', () => {
+  test('the name of a killed node is gone until it starts again, whatever its address', () => {
+    const failed = told(tested(containers('r1')), 'resolve-failed').filter(({ t }) => t > 0);
+    expect(failed.length).toBeGreaterThan(10);
+    expect(new Set(failed.map(({ message }) => message))).toEqual(new Set(['r1']));
+    expect(failed.at(-1)!.t).toBeLessThan(30_000);
+  });
+
+  test('nobody looks up a node that goes by its fixed address', () => {
+    const run = tested(containers(addressOf('r1')));
+    expect(told(run, 'resolve-failed')).toEqual([]);
+    expect(run.failovers[0]!.outcome).toBe('completed');
+  });
+
+  test('the account tells from which delay of a look-up on nobody replaces the master, where names are used', () => {
+    const named = prepare(join(containers('r1'), 'compose.yaml')).scenario.deployment;
+    const fixed = prepare(join(containers(addressOf('r1')), 'compose.yaml')).scenario.deployment;
+    expect(slowNamesText(named)).toMatch(/Where that took 1 s, nobody replaced r1 .* ipv4_address/);
+    expect(slowNamesText(fixed)).toBeNull();
+    expect(slowNamesText({ ...named, containers: false })).toBeNull();
+  });
+});
+
+describe('a look-up that fails late', () => {
+  const lost = (after: string) =>
+    play({
+      timeline: [
+        { at: '0s', names: { unresolvable: 'r1', after } },
+        { at: '0s', kill: 'r1' },
+        { at: '60s', names: { resolvable: 'r1' } },
+        { at: '60s', start: 'r1' },
+      ],
+      durationS: 100,
+    });
+
+  test('after 5 ms, the failover comes as always', () => {
+    const run = lost('5ms');
+    expect(told(run, '+tilt')).toEqual([]);
+    expect(run.failovers[0]!.promotedAt).toBeLessThan(8000);
+  });
+
+  test('after 3 s, the Sentinel stays in TILT until the name is back (S-HOST-1, S-TILT-2)', () => {
+    const run = lost('3s');
+    for (const name of ['s1', 's2', 's3']) {
+      expect(told(run, '+tilt', name).length).toBeGreaterThan(10);
+      expect(told(run, '-tilt', name)).toHaveLength(1);
+      expect(told(run, '-tilt', name)[0]!.t).toBeGreaterThan(90_000);
+    }
+    expect(run.failovers).toEqual([]);
+  });
+});

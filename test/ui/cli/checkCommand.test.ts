@@ -1,0 +1,137 @@
+/** `sentinelsim check`: what it prints for people and programs, what it mends, and its exit status. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import type { CheckRequest } from '../../../src/ui/cli/arguments/checkArguments.ts';
+import { checkCommand } from '../../../src/ui/cli/commands/checkCommand.ts';
+import { withChanges } from '../../analysis/check/table.ts';
+import { writeFiles } from '../../support/workspace.ts';
+
+const SLOW = ['s*/sentinel.conf: m 5000 → m 30000'];
+const UNRESOLVED = ['s*/sentinel.conf: 10.9.0.11 → r1'];
+
+async function check(folder: string, ...words: readonly string[]) {
+  const texts = { out: '', err: '' };
+  const stream = (name: keyof typeof texts) => ({
+    write: (text: string) => {
+      texts[name] += text;
+      return true;
+    },
+    once: () => {},
+  });
+  const request = readArguments(['check', folder, ...words]) as CheckRequest;
+  const output = { out: stream('out'), err: stream('err'), colour: false };
+  const status = await checkCommand(request, output, new AbortController().signal);
+  return { status, ...texts };
+}
+
+const folderWith = (changes: readonly string[]) => writeFiles(withChanges(changes));
+
+describe('for people', () => {
+  test('what is wrong, the line that shows it, and the mend, in a hundred columns', async () => {
+    const { out, status } = await check(folderWith(UNRESOLVED));
+    expect(status).toBe(1);
+    expect(out).toContain('1 error');
+    expect(out).toContain('s1/sentinel.conf:1:1  sentinel monitor m r1 6379 2');
+    expect(out).toMatch(/to mend {2}sentinel resolve-hostnames yes/);
+    expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
+  });
+
+  test('nothing is wrong: one line, and status 0', async () => {
+    const { out, status } = await check(folderWith([]));
+    expect([out.trim().split('\n').length, status]).toEqual([1, 0]);
+  });
+});
+
+describe('what makes the exit status 1', () => {
+  test.each([
+    ['error', 0],
+    ['warning', 1],
+    ['never', 0],
+  ])('a warning with --fail-on %s: %i', async (severity, expected) => {
+    expect((await check(folderWith(SLOW), '--fail-on', severity)).status).toBe(expected);
+  });
+});
+
+describe('for programs', () => {
+  test('--json names files as seen from the folder of the deployment', async () => {
+    const { findings } = JSON.parse((await check(folderWith(SLOW), '--json')).out);
+    expect(findings).toEqual([
+      expect.objectContaining({
+        rule: 'slow-detection',
+        severity: 'warning',
+        file: 's1/sentinel.conf',
+        line: 2,
+      }),
+    ]);
+  });
+
+  test('SARIF has the rule of each result', async () => {
+    const [run] = JSON.parse((await check(folderWith(SLOW), '--format', 'sarif')).out).runs;
+    expect(
+      run.results.map(({ ruleIndex }: { ruleIndex: number }) => run.tool.driver.rules[ruleIndex].id),
+    ).toEqual(['slow-detection']);
+  });
+
+  test('annotations of GitHub stand at the line', async () => {
+    const { out } = await check(folderWith(SLOW), '--format', 'github');
+    expect(out).toMatch(/^::warning file=.*sentinel\.conf,line=2,col=1,title=slow-detection::/);
+  });
+
+  test('JUnit fails what hurts, and nothing else', async () => {
+    const { out } = await check(folderWith(SLOW), '--format', 'junit');
+    expect(out.match(/<failure/g)).toHaveLength(1);
+  });
+});
+
+describe('--fix', () => {
+  test('shows the lines, and writes nothing without a yes', async () => {
+    const folder = folderWith(SLOW);
+    const { out } = await check(folder, '--fix');
+    expect(out).toContain('+ sentinel down-after-milliseconds m 5000');
+    expect(readFileSync(join(folder, 's1/sentinel.conf'), 'utf8')).toContain('m 30000');
+  });
+
+  test('--yes writes them; all else stays, and nothing is left to find', async () => {
+    const folder = folderWith([
+      ...UNRESOLVED,
+      's1/sentinel.conf: sentinel monitor → # who is master\n  sentinel monitor',
+    ]);
+    await check(folder, '--fix', '--yes');
+    expect(readFileSync(join(folder, 's1/sentinel.conf'), 'utf8')).toBe(
+      '# who is master\n  sentinel resolve-hostnames yes\n  sentinel monitor m r1 6379 2\nsentinel down-after-milliseconds m 5000\nsentinel failover-timeout m 20000\n',
+    );
+    const { findings } = JSON.parse((await check(folder, '--json')).out);
+    expect(findings.map(({ rule }: { rule: string }) => rule)).not.toContain('hostname-not-resolved');
+  });
+});
+
+describe('what its owner allows is not told', () => {
+  test('by a comment on the line above, with a reason', async () => {
+    const comment =
+      's1/sentinel.conf: sentinel down → # sentinelsim: allow slow-detection, nobody minds\nsentinel down';
+    expect((await check(folderWith([...SLOW, comment]))).out).toContain('2 allowed');
+  });
+
+  test('a rule that does not exist is bad input', async () => {
+    const folder = folderWith(['compose.yaml: one-machine: the → one-machin: the']);
+    await expect(check(folder)).rejects.toThrow('did you mean one-machine?');
+  });
+});
+
+test('the hook and the action call it with options that it has', () => {
+  const [hook] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8'));
+  const [, ...words] = hook.entry.split(' ');
+  expect(readArguments([...words, ...hook.args])).toMatchObject({ command: 'check', failOn: 'error' });
+  const { runs } = parse(readFileSync('action.yml', 'utf8'));
+  const command: string = runs.steps.at(-1).run;
+  const typed = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, words]) =>
+    readArguments(words!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
+  );
+  expect(typed).toMatchObject([
+    { format: 'sarif', failOn: 'never' },
+    { format: 'text', failOn: 'warning' },
+  ]);
+});

@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { scenarioText } from '../../../src/ui/lab/files.ts';
+import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const FOLDER = 'test/deployments';
+/** No whole cluster starts where there is an error, or a folder that has to be named. */
+const isWhole = (folder: string) =>
+  !/^(error|folder):/m.test(readFileSync(join(folder, 'expected.yaml'), 'utf8'));
+const deployments = readdirSync(FOLDER)
+  .map((name) => join(FOLDER, name))
+  .filter(isWhole);
+
+/** As from a download. */
+function again(run: PreparedRun): PreparedRun {
+  const file = join(temporaryFolder(), 'saved.yaml');
+  writeFileSync(file, scenarioText(run, 1));
+  return prepare(file);
+}
+
+/** What was left out of the files is not in the saved one: it is no news there. */
+function told(run: PreparedRun): string {
+  const { unmodelled: _, ...document } = simulate(run, 2).document;
+  return JSON.stringify(document);
+}
+
+describe('a scenario that the page saves is the same run on the command line, byte for byte', () => {
+  test.each(['examples/redis-ha', ...deployments])('%s', (path) => {
+    const { prepared } = ownExhibit(prepare(path), 1);
+    expect(told(again(prepared)) === told(prepared)).toBe(true);
+  });
+});
+
+test('what is saved names the nodes with their directives, and what is known of their containers', () => {
+  const text = scenarioText(ownExhibit(prepare('examples/redis-ha'), 1).prepared, 1);
+  expect(text).toContain('- replicaof redis-master 6379\n');
+  expect(text).toContain('- sentinel down-after-milliseconds mymaster 5000\n');
+  expect(text).toMatch(/containers:\n(.*\n)+?.*image: redis:7[,\n ]/);
+  expect(text).toContain('# secret-1 and the like stand for your passwords.');
+  expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThan(140);
+});

@@ -1,0 +1,82 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { changed } from '../../../src/ui/lab/changes.ts';
+import { choicesOf, DIALS, type DialName } from '../../../src/ui/lab/dials.ts';
+import { loadLesson } from '../../../src/ui/lab/lesson.ts';
+import { withoutSecrets } from '../../../src/ui/lab/withoutSecrets.ts';
+import { fromPlainText, plainText } from '../../../src/util/text/plainText.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const FOLDER = 'examples/lessons';
+const lessons = readdirSync(FOLDER).filter((name) => name.endsWith('.md'));
+
+test('there are at least twelve lessons', () => {
+  expect(lessons.length).toBeGreaterThanOrEqual(12);
+});
+
+test.each(lessons)(
+  '%s asks one question with one right answer, and what its scenario expects holds',
+  (name) => {
+    const { title, prediction, prepared, seed } = loadLesson(`${FOLDER}/${name}`, prepare);
+    expect(title).toMatch(/\?$/);
+    expect(prediction!.choices.filter(({ isTrue }) => isTrue)).toHaveLength(1);
+    expect(prediction!.answer).not.toBe('');
+    const { expectations } = simulate(prepared, seed).document;
+    expect(expectations.filter(({ held }) => !held)).toEqual([]);
+  },
+);
+
+test('a lesson that names an unknown value says where, and which there are', () => {
+  const file = join(temporaryFolder(), 'mine.md');
+  writeFileSync(file, '---\nscenario: x.yaml\n---\n# Why?\n\nIt waits {down-aftr}.\n');
+  expect(() => loadLesson(file, prepare)).toThrow(
+    /mine\.md:6:1: error: there is no such value[\s\S]+down-after/,
+  );
+});
+
+test('a run is the same after its way through a link', () => {
+  const prepared = prepare('examples/redis-ha');
+  const there = fromPlainText<typeof prepared>(plainText(prepared));
+  expect(simulate(there, 4).document).toEqual(simulate(prepared, 4).document);
+});
+
+test('a page gets no password, and whoever could log in still can', () => {
+  const file = join(temporaryFolder(), 'closed.yaml');
+  writeFileSync(
+    file,
+    `topology:
+  redis:
+    r1: [requirepass hunter2, masterauth hunter2]
+    r2: [replicaof r1 6379, requirepass hunter2, masterauth hunter2]
+  sentinels:
+    s1: ["sentinel resolve-hostnames yes", "sentinel monitor m r1 6379 1", "sentinel auth-pass m hunter2"]
+duration: 20s
+clients: [{ name: app, discover: sentinel, write: 100ms, password: hunter2 }]
+timeline: [{ at: 0s, kill: r1 }]
+`,
+  );
+  const prepared = prepare(file);
+  const open = withoutSecrets(prepared);
+  expect(plainText(prepared)).toContain('hunter2');
+  expect(plainText(open)).not.toContain('hunter2');
+  expect(simulate(open, 1).document).toEqual(simulate(prepared, 1).document);
+});
+
+test('rules of users keep no password either', () => {
+  const prepared = prepare('test/deployments/users');
+  const open = withoutSecrets(prepared);
+  expect(plainText(prepared)).toContain('>secret"');
+  expect(plainText(open)).not.toMatch(/[">]secret"/);
+  expect(simulate(open, 1).document).toEqual(simulate(prepared, 1).document);
+});
+
+test.each(Object.keys(DIALS) as DialName[])('%s: what is set is what is read', (dial) => {
+  const prepared = prepare('examples/scenarios/master-kill.yaml');
+  for (const value of choicesOf(dial, prepared.scenario)) {
+    const { scenario } = changed(prepared, [{ kind: 'value', dial, value }]);
+    expect(DIALS[dial].read(scenario)).toBe(value);
+  }
+});

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { openHost } from '../../../src/experiment/host/openHost.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { completionsOf } from '../../../src/ui/shell/completion.ts';
+import { Drill } from '../../../src/ui/shell/drill.ts';
+import { OWN_COMMANDS } from '../../../src/ui/shell/ownCommands.ts';
+import { Session } from '../../../src/ui/shell/session.ts';
+import { createPaint } from '../../../src/util/text/paint.ts';
+
+const PATH = 'examples/redis-ha';
+const MASTER = 'odoo19_redis_master';
+const ASK =
+  'docker exec odoo19_redis_sentinel_1 redis-cli -p 26379 SENTINEL get-master-addr-by-name mymaster';
+
+function open(drill?: Drill): Session {
+  return new Session({
+    open: () => openHost(prepare(PATH), 1),
+    seed: 1,
+    paint: createPaint(false),
+    saved: () => 'written\n',
+    commands: OWN_COMMANDS,
+    ...(drill === undefined ? {} : { drill }),
+  });
+}
+
+test('1 master, 2 replicas, 3 Sentinels: time passes with commands, and what happens is told', async () => {
+  const session = open();
+  expect(session.prompt).toBe('0.000 s $ ');
+  const before = await session.enter(ASK);
+  await session.enter(`docker kill ${MASTER}`);
+  const told = await session.enter('when +switch-master');
+  expect(told).toMatch(/name redis-replica-\d as the master from now on\s+\(\+switch-master\)/);
+  expect(session.nowUs).toBeGreaterThan(5_000_000);
+  expect(session.nowUs).toBeLessThan(10_000_000);
+  await session.enter('wait 5s');
+  expect(await session.enter(ASK)).not.toBe(before);
+  expect(await session.enter('why')).toMatch(/^✓ mymaster: failover from redis-master to redis-replica-\d/);
+});
+
+test('whoever goes back finds the cluster as it was, and another future', async () => {
+  const session = open();
+  const before = await session.enter(ASK);
+  await session.enter('wait 10s');
+  await session.enter(`docker kill ${MASTER}`);
+  await session.enter('wait 20s');
+  expect(await session.enter('back 25s')).toMatch(/^back at 5\.3\d\d s\n$/);
+  expect(session.lines.map(({ text }) => text)).toEqual([ASK]);
+  expect(await session.enter(ASK)).toBe(before);
+  expect(await session.enter('wait 30s')).toBe('');
+});
+
+test.each([
+  ['docker kill redis-master', `redis-master is a service; its container is ${MASTER}`],
+  ['docker kill odoo19_redis_mastr', `did you mean ${MASTER}?`],
+  ['docker compose stop redis-mastr', 'did you mean redis-master?'],
+  ['redis-cli -h redis-master ping', `only containers know the name redis-master: docker exec ${MASTER}`],
+])('%s: the error is followed by a hint', async (line, hint) => {
+  expect(await open().enter(line)).toContain(`\nhint: ${hint}`);
+});
+
+test('a name that is gone since its container stopped gets no hint about the host', async () => {
+  const session = open();
+  await session.enter(`docker kill ${MASTER}`);
+  const told = await session.enter('docker exec odoo19_redis_replica_1 redis-cli -h redis-master ping');
+  expect(told).toContain('Name or service not known');
+  expect(told).not.toContain('hint');
+  expect(await session.enter('redis-cli -h redis-master ping')).not.toContain('hint');
+});
+
+test.each([
+  ['wait', 'a duration is expected'],
+  ['wait soon', 'a duration is expected'],
+  ['back', 'a duration is expected'],
+  ['when', 'an event is expected'],
+  ['when +switch-mastr', '+switch-master'],
+  ['save', 'a file is expected'],
+  ['help', 'when +switch-master'],
+])('%s: %s', async (line, text) => {
+  expect(await open().enter(line)).toContain(text);
+});
+
+test('Tab offers commands first, then containers, subcommands and events', () => {
+  const session = open();
+  expect(completionsOf('wh', session)).toEqual([['when ', 'why '], 'wh']);
+  expect(completionsOf('docker st', session)[0]).toEqual(['start ', 'stop ']);
+  expect(completionsOf('docker stop odoo19_redis_m', session)[0]).toEqual([`${MASTER} `]);
+  expect(completionsOf('when +sw', session)[0]).toEqual(['+switch-master ']);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'drill %i: something is wrong, restarting everything mends it',
+  async (seed) => {
+    const drill = new Drill(seed);
+    const session = open(drill);
+    await session.enter('wait 5s');
+    expect(drill.isOver(session)).toBe(false);
+    await session.enter('docker compose restart');
+    for (let i = 0; i < 20 && !drill.isOver(session); i++) await session.enter('wait 10s');
+    expect(drill.isOver(session)).toBe(true);
+    expect(drill.account(session)).toMatch(
+      /^what it was +\S.*\nwhat cures it +\S.* until all was in order\n/s,
+    );
+  },
+);
