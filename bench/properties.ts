@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { catalogue, judgeRun, runOf } from '../properties/index.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { Play } from '../src/simulation/run/play.ts';
+import { Simulation } from '../src/simulation/run/simulation.ts';
 import { tuneCollector } from '../src/ui/cli/collector.ts';
 
 tuneCollector();
@@ -21,8 +21,8 @@ const runs = fc.sample(runOf(deployment, { durationMs: SETTLED_MS }), { numRuns:
 const laws = catalogue.filter(({ holds }) => holds);
 
 let simulatedMs = 0;
-function play({ prepared, seed }: (typeof runs)[number]): Play {
-  const played = new Play(prepared, seed);
+function play({ prepared, seed }: (typeof runs)[number]): Simulation {
+  const played = new Simulation(prepared, seed);
   played.runTo();
   return played;
 }

@@ -1,6 +1,6 @@
 /** Where a law can be judged: a function of the scenario alone, decided before its run. */
 import { greatest, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
-import type { NetworkPlan, Scenario, Verb } from '../src/domain/scenario/scenario.ts';
+import type { Action, NetworkPlan, Scenario } from '../src/domain/scenario/scenario.ts';
 
 export const ARENAS = {
   always: 'Whatever is done.',
@@ -10,10 +10,10 @@ export const ARENAS = {
   healed: 'Where all that is done is undone, and the time follows in which a cluster converges.',
 } as const;
 
-export type Arena = keyof typeof ARENAS;
+export type Precondition = keyof typeof ARENAS;
 
-const BY_AN_OPERATOR: ReadonlySet<Verb['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
-const DEATHS: ReadonlySet<Verb['do']> = new Set(['kill', 'power-off', 'start']);
+const BY_AN_OPERATOR: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
+const DEATHS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
 
 function losesNothing({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
@@ -32,9 +32,9 @@ function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): bool
 }
 
 /** When the run leaves the arena, in microseconds after time zero. */
-export function leftAtUs(arena: Arena, scenario: Scenario): number {
+export function leftAtUs(arena: Precondition, scenario: Scenario): number {
   const { timeline, network, deployment } = scenario;
-  const until = (isOutside: (verb: Verb) => boolean) =>
+  const until = (isOutside: (verb: Action) => boolean) =>
     timeline.find(({ verb }) => isOutside(verb))?.atUs ?? Number.POSITIVE_INFINITY;
   switch (arena) {
     case 'always':

@@ -1,10 +1,12 @@
 /** One simulation, and a verdict of every property on it. */
+
 import type { EventName } from '../models/events.ts';
 import type { RunDocument } from '../src/domain/document/runDocument.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
-import type { Announcement } from '../src/engine/world.ts';
-import { Play } from '../src/simulation/run/play.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
+import { Experiment } from '../src/experiment/runner/experiment.ts';
 import type { RunResult } from '../src/simulation/run/simulate.ts';
+import type { Simulation } from '../src/simulation/run/simulation.ts';
 import { beginInsideArena } from './insideArena.ts';
 import { Interference } from './interference.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
@@ -25,9 +27,9 @@ export interface CheckedRun extends RunResult, JudgedRun {}
 
 /** Stands between the run and its checkers, to test them: it may pass on what it likes. */
 export type Between = (
-  announcement: Announcement,
+  announcement: SimulationEvent,
   context: CheckContext,
-  hear: (heard: Announcement) => void,
+  hear: (heard: SimulationEvent) => void,
 ) => void;
 
 /** A checker of each property on a play that has not gone on yet. */
@@ -37,7 +39,7 @@ export class Inspection {
   readonly #checkers: readonly Checker[];
   readonly #listeners = new Map<EventName, Checker[]>();
 
-  constructor(play: Play, properties: readonly Property[], between: Between | null = null) {
+  constructor(play: Simulation, properties: readonly Property[], between: Between | null = null) {
     const { prepared, seed, cluster, zeroUs, bus } = play;
     const interference = new Interference(cluster.world);
     const lookAt = (atUs: number, look: () => void) => play.at(atUs - zeroUs, look);
@@ -45,16 +47,16 @@ export class Inspection {
     this.context = context;
     this.#properties = properties;
     this.#checkers = properties.map((property) => this.#begin(property));
-    const hear = (announcement: Announcement) => this.hear(announcement);
+    const hear = (announcement: SimulationEvent) => this.hear(announcement);
     const listen =
-      between === null ? hear : (announcement: Announcement) => between(announcement, context, hear);
+      between === null ? hear : (announcement: SimulationEvent) => between(announcement, context, hear);
     if (properties.length > 0) bus.on('announce', listen);
     this.#followActions(play);
     this.#probe(play);
   }
 
   /** Passes an announcement on to those that want to hear it. */
-  hear(announcement: Announcement): void {
+  hear(announcement: SimulationEvent): void {
     const checkers = this.#listeners.get(announcement.event);
     if (checkers === undefined) return;
     for (const checker of checkers) checker.announced(announcement);
@@ -77,7 +79,7 @@ export class Inspection {
     return checker;
   }
 
-  #followActions({ bus, cluster }: Play): void {
+  #followActions({ bus, cluster }: Simulation): void {
     const { interference } = this.context;
     const acted = this.#checkers.filter((checker) => checker.acted !== undefined);
     bus.on('acted', () => {
@@ -86,7 +88,7 @@ export class Inspection {
     });
   }
 
-  #probe(play: Play): void {
+  #probe(play: Simulation): void {
     const { world } = play.cluster;
     const probed = this.#checkers.filter((checker) => checker.probed !== undefined);
     if (probed.length === 0) return;
@@ -105,8 +107,9 @@ export class Inspection {
 
 /** Plays the run as `simulate` does, with a checker of each property on it. */
 export function checkRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): CheckedRun {
-  const play = new Play(prepared, seed);
-  const judged = judgePlay(play, properties);
+  const experiment = new Experiment(prepared, seed);
+  const play = experiment.simulation;
+  const judged = judgePlay(experiment, properties);
   let document: RunDocument | null = null;
   return {
     ...judged,
@@ -122,12 +125,12 @@ export function checkRun(prepared: PreparedRun, seed: number, properties: readon
 
 /** As {@link checkRun}, for searches: nothing is left of the run but its judgements. */
 export function judgeRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): JudgedRun {
-  return judgePlay(new Play(prepared, seed), properties);
+  return judgePlay(new Experiment(prepared, seed), properties);
 }
 
-function judgePlay(play: Play, properties: readonly Property[]): JudgedRun {
-  const inspection = new Inspection(play, properties);
-  play.runTo();
+function judgePlay(experiment: Experiment, properties: readonly Property[]): JudgedRun {
+  const inspection = new Inspection(experiment.simulation, properties);
+  const play = experiment.run();
   const { world } = play.cluster;
   const judgements = inspection.judge(play.said);
   return { judgements, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };

@@ -1,7 +1,7 @@
 /** Obligations with a time limit: what begins with one event has to be kept by another in time. */
 import type { EventName } from '../models/events.ts';
 import { parseInstance, parseSwitch } from '../src/domain/document/payload.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { isAlive, isOwnVote, lifeOfSpeaker, type Speaker, speakerOf } from './look.ts';
 import { type CheckContext, type Checker, Findings } from './property.ts';
 import { TICK_US } from './ticks.ts';
@@ -14,13 +14,13 @@ export interface Course {
   /** What makes it void. */
   readonly voids: readonly EventName[];
   /** In microseconds, without the tick; null: there is no limit. */
-  limitUs(speaker: Speaker, context: CheckContext, begins: Announcement): number | null;
+  limitUs(speaker: Speaker, context: CheckContext, begins: SimulationEvent): number | null;
   /** Void when anything is done meanwhile, or another one begins. */
   readonly isBrief?: true;
 }
 
 /** Which master an event is about; empty for those of the whole Sentinel. */
-export function masterNamed({ event, message }: Announcement): string {
+export function masterNamed({ event, message }: SimulationEvent): string {
   return event === '+switch-master' ? parseSwitch(message).master : parseInstance(message).master;
 }
 
@@ -38,7 +38,7 @@ export function courseChecker(context: CheckContext, courses: readonly Course[])
     interference.isFreeSince(process, sinceUs - TICK_US);
   /** Since when, in microseconds, and for how long. */
   const open = courses.map(() => new Map<string, { readonly sinceUs: number; readonly limitUs: number }>());
-  const begin = (announcement: Announcement, key: string, index: number) => {
+  const begin = (announcement: SimulationEvent, key: string, index: number) => {
     const { process, node, atUs } = announcement;
     const speaker = speakerOf(cluster, announcement);
     const ownUs = speaker === null ? null : courses[index]!.limitUs(speaker, context, announcement);

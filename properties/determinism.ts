@@ -1,8 +1,8 @@
 /** A run is a pure function of (deployment, scenario, seed), from any instant on. */
 import { createStream, drawBelow, type RandomStream } from '../models/random.ts';
-import type { Target, Verb } from '../src/domain/scenario/scenario.ts';
-import type { Announcement, World } from '../src/engine/world.ts';
-import { Play } from '../src/simulation/run/play.ts';
+import type { Action, Target } from '../src/domain/scenario/scenario.ts';
+import type { SimulationEvent, World } from '../src/engine/world.ts';
+import { Simulation } from '../src/simulation/run/simulation.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 import { remainsOf } from './remains.ts';
 
@@ -14,19 +14,19 @@ function isSampled(random: RandomStream): boolean {
   return drawBelow(random, SAMPLED) === 0;
 }
 
-function textOf({ atUs, node, event, message }: Announcement): string {
+function textOf({ atUs, node, event, message }: SimulationEvent): string {
   return `at ${(atUs / 1000).toFixed(3)} ms of the world ${node} says ${event} ${message}`;
 }
 
 /** Everything that a world announces from now on. */
-function listenTo(world: World): Announcement[] {
-  const told: Announcement[] = [];
+function listenTo(world: World): SimulationEvent[] {
+  const told: SimulationEvent[] = [];
   world.bus.on('announce', (announcement) => told.push(announcement));
   return told;
 }
 
 /** The first event that two tellings do not share; null when they are the same. */
-function firstDifference(one: readonly Announcement[], other: readonly Announcement[]): string | null {
+function firstDifference(one: readonly SimulationEvent[], other: readonly SimulationEvent[]): string | null {
   const until = Math.max(one.length, other.length);
   for (let at = 0; at < until; at++) {
     const [first, second] = [one[at], other[at]].map((told) =>
@@ -47,7 +47,7 @@ function replayChecker({ prepared, seed, cluster }: CheckContext): Checker {
   return {
     announced() {},
     end() {
-      const again = new Play(prepared, seed);
+      const again = new Simulation(prepared, seed);
       const retold = listenTo(again.cluster.world);
       again.runTo();
       const difference = firstDifference(told, retold);
@@ -73,7 +73,7 @@ export const sameSeedSameRun: Property = {
 };
 
 /** What may be done to any node, at any time. */
-const DEEDS: readonly ((target: Target) => Verb)[] = [
+const DEEDS: readonly ((target: Target) => Action)[] = [
   (target) => ({ do: 'command', target, words: ['PING'] }),
   (target) => ({ do: 'kill', target }),
   (target) => ({ do: 'isolate', target, forUs: null }),
@@ -92,10 +92,10 @@ function causeChecker({ prepared, seed, cluster, zeroUs }: CheckContext): Checke
       const atUs = drawBelow(random, scenario.durationUs);
       const verb = DEEDS[drawBelow(random, DEEDS.length)]!([nodes[drawBelow(random, nodes.length)]!.name]);
       const timeline = [...scenario.timeline, { atUs, verb }].sort((a, b) => a.atUs - b.atUs);
-      const again = new Play({ ...prepared, scenario: { ...scenario, timeline } }, seed);
+      const again = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed);
       const retold = listenTo(again.cluster.world);
       again.runTo(atUs);
-      const isEarlier = (announcement: Announcement) => announcement.atUs < zeroUs + atUs;
+      const isEarlier = (announcement: SimulationEvent) => announcement.atUs < zeroUs + atUs;
       const earlier = told.filter(isEarlier);
       const difference = firstDifference(earlier, retold.filter(isEarlier));
       return { violation: difference && `first without: ${difference}`, witnessed: earlier.length > 0 };
@@ -122,8 +122,8 @@ const AHEAD_US = 5_000_000;
 
 /** What two futures of one instant announce and leave; the timeline acts in one of them only, and ends the comparison. */
 class Futures {
-  readonly #expected: readonly Announcement[];
-  readonly #told: readonly Announcement[];
+  readonly #expected: readonly SimulationEvent[];
+  readonly #told: readonly SimulationEvent[];
   readonly #leftByFork: readonly number[];
   #left: readonly number[] | null = null;
   #untilUs: number;
@@ -146,7 +146,7 @@ class Futures {
   }
 
   judge(findings: Findings): void {
-    const known = ({ atUs }: Announcement) => atUs < this.#untilUs;
+    const known = ({ atUs }: SimulationEvent) => atUs < this.#untilUs;
     const expected = this.#expected.filter(known);
     if (expected.length > 0 || this.#left !== null) findings.witness();
     const difference = firstDifference(expected, this.#told.filter(known));

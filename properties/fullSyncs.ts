@@ -1,7 +1,7 @@
 /** When a replica needs everything: only when its master cannot continue its history. */
 import type { RedisDisk } from '../models/redis/spec.ts';
 import type { RedisState } from '../models/redis/state.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { servers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
@@ -44,7 +44,7 @@ function fullSyncChecker({ cluster }: CheckContext): Checker {
     const isMaster = state.config.replicaof === null;
     known[cluster.processByName.get(process.name)!] = { isMaster, hasPlace: isMaster, former: null };
   }
-  const judge = ({ process, node }: Announcement) => {
+  const judge = ({ process, node }: SimulationEvent) => {
     const replica = processes[process]!.state as RedisState;
     const { connection, syncSent } = replica.link;
     const end = connection === null ? null : processes[process]!.ends[connection];

@@ -3,7 +3,7 @@ import { FAILOVER_IN_PROGRESS } from '../models/sentinel/flags.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
 import { parseVote } from '../src/domain/document/payload.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
 import { entries, hears, processBehind, roundTripUs, type Speaker, speakerOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
@@ -48,7 +48,7 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
     limitUs: number;
   } | null = null;
 
-  function tried(announcement: Announcement): void {
+  function tried(announcement: SimulationEvent): void {
     const { process, atUs, node } = announcement;
     const isAlone = atUs - lastTriedUs > ALONE_US;
     lastTriedUs = atUs;
@@ -74,7 +74,7 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
   }
 
   function isOver(
-    { event, message }: Announcement,
+    { event, message }: SimulationEvent,
     { epoch, candidate }: NonNullable<typeof attempt>,
   ): boolean {
     if (event === '+new-epoch') return Number(message) > epoch;

@@ -14,5 +14,10 @@ export type { ArbitraryRun } from '../src/experiment/arbitraries/printed.ts';
 export { deploymentOf, type TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export { catalogue } from './catalogue.ts';
 export { type CheckedRun, checkRun, type JudgedRun, type Judgement, judgeRun } from './checkRun.ts';
-export { lawsOf, violationOf } from './lawsOf.ts';
 export type { CheckContext, Checker, Observed, Property, Verdict } from './property.ts';
+export {
+  protocolPropertiesOf,
+  /** @deprecated Use `protocolPropertiesOf`. */
+  protocolPropertiesOf as lawsOf,
+  violationOf,
+} from './protocolPropertiesOf.ts';

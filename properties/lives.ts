@@ -1,7 +1,7 @@
 /** Servers that come back: what they were when they went down, and what they are when they are ready again. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { Target } from '../src/domain/scenario/scenario.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import type { CheckContext } from './property.ts';
 
 export interface Restart {
@@ -16,7 +16,7 @@ export interface Restart {
 export function restartsOf(
   { cluster, lookAt }: CheckContext,
   tell: (restart: Restart) => void,
-): (ready: Announcement) => void {
+): (ready: SimulationEvent) => void {
   const { processes } = cluster.world.state;
   const count = cluster.scenario.deployment.redis.length;
   const last = processes.slice(0, count).map(({ state }) => state as RedisState | null);

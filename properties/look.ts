@@ -4,7 +4,7 @@ import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
 import { parseInstance, parseVote } from '../src/domain/document/payload.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Process } from '../src/engine/worldState.ts';
 import { nodeAt } from '../src/simulation/run/addresses.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
@@ -34,7 +34,7 @@ function isSentinel({ scenario }: Cluster, process: number): boolean {
 }
 
 /** Names one run of the announcing process. */
-export function lifeOfSpeaker(cluster: Cluster, { process }: Pick<Announcement, 'process'>): number {
+export function lifeOfSpeaker(cluster: Cluster, { process }: Pick<SimulationEvent, 'process'>): number {
   return pairOf(cluster.world.state.processes[process]!.incarnation, process);
 }
 
@@ -45,24 +45,24 @@ export function isAlive(cluster: Cluster, process: number, life: number): boolea
 }
 
 /** The wall clock of the announcing process, in microseconds. */
-export function wallOf({ world }: Cluster, { process, atUs }: Announcement): number {
+export function wallOf({ world }: Cluster, { process, atUs }: SimulationEvent): number {
   const { machines, processes } = world.state;
   return atUs + machines[processes[process]!.machine]!.clockOffsetUs;
 }
 
 /** The state of the announcing Sentinel, or null when it is none. */
-export function sentinelOf(cluster: Cluster, { process }: Announcement): SentinelState | null {
+export function sentinelOf(cluster: Cluster, { process }: SimulationEvent): SentinelState | null {
   if (!isSentinel(cluster, process)) return null;
   return cluster.world.state.processes[process]!.state as SentinelState | null;
 }
 
 /** For events whose payload is an instance; null when the record is not there. */
-export function speakerOf(cluster: Cluster, announcement: Announcement): Speaker | null {
+export function speakerOf(cluster: Cluster, announcement: SimulationEvent): Speaker | null {
   return speakerAbout(cluster, announcement, parseInstance(announcement.message).master);
 }
 
 /** The announcing Sentinel and its record of this master. */
-export function speakerAbout(cluster: Cluster, announcement: Announcement, name: string): Speaker | null {
+export function speakerAbout(cluster: Cluster, announcement: SimulationEvent, name: string): Speaker | null {
   const state = sentinelOf(cluster, announcement);
   const master = state === null ? null : masterByName(state, name);
   if (state === null || master === null) return null;
@@ -122,7 +122,7 @@ export function wallAt({ world }: Cluster, process: Process, nowUs: number): num
 }
 
 /** True when the Sentinel that has announced its vote is its own candidate. */
-export function isOwnVote(cluster: Cluster, vote: Announcement): boolean {
+export function isOwnVote(cluster: Cluster, vote: SimulationEvent): boolean {
   return parseVote(vote.message).candidate === sentinelOf(cluster, vote)?.myId;
 }
 

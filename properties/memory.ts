@@ -3,7 +3,7 @@ import type { SentinelState } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import type { Place } from '../src/domain/deployment/whereabouts.ts';
 import { parseSwitch, parseVote } from '../src/domain/document/payload.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { nodeAt } from '../src/simulation/run/addresses.ts';
 import { entries, lifeOfSpeaker, sentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
@@ -41,7 +41,7 @@ function memoryChecker(context: CheckContext): Checker {
   const findings = new Findings();
   const memories = new Map<number, Memory>();
 
-  function remember(announcement: Announcement, memory: Memory, state: SentinelState): void {
+  function remember(announcement: SimulationEvent, memory: Memory, state: SentinelState): void {
     const { event, message } = announcement;
     if (event === '+monitor') return;
     memory.currentEpoch = Math.max(memory.currentEpoch, state.currentEpoch);
@@ -53,7 +53,7 @@ function memoryChecker(context: CheckContext): Checker {
       memory.switched.set(name, { to: { host, port: Number(toPort) }, configEpoch: master.configEpoch });
   }
 
-  function compare({ node }: Announcement, memory: Memory, state: SentinelState): void {
+  function compare({ node }: SimulationEvent, memory: Memory, state: SentinelState): void {
     if (memory.votedEpoch > 0 || memory.switched.size > 0) findings.witness();
     const lost = forgotten(context, node, memory, state);
     if (lost.length > 0) findings.violate(`${node} has forgotten ${lost.join(', ')}`);

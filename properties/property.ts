@@ -2,9 +2,9 @@
 import type { EventName } from '../models/events.ts';
 import type { RunDocument } from '../src/domain/document/runDocument.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
-import type { Arena } from './arena.ts';
+import type { Precondition } from './arena.ts';
 import type { Interference } from './interference.ts';
 
 /** A time limit that a run was held against, in milliseconds. */
@@ -36,7 +36,7 @@ export interface CheckContext {
 
 export interface Checker {
   /** An event of `Property.hears`, before it takes further effect. */
-  announced(announcement: Announcement): void;
+  announced(announcement: SimulationEvent): void;
   /** Once a simulated second, from time zero on; for what no event tells. */
   probed?(nowUs: number): void;
   /** Just after the timeline acted. */
@@ -49,7 +49,7 @@ export interface Property {
   /** A word or a few, joined by hyphens. */
   readonly name: string;
   readonly statement: string;
-  readonly arena: Arena;
+  readonly arena: Precondition;
   /** What else it takes for granted. */
   readonly assumptions: readonly string[];
   /** What its limits depend on, under the names of sentinel.conf and redis.conf. */

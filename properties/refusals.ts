@@ -2,7 +2,7 @@
 import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { RedisDisk } from '../models/redis/spec.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { servers, wallAt } from './look.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
@@ -14,7 +14,11 @@ function goodReplicas({ replicas, config }: RedisState, wallUs: number): number 
   ).length;
 }
 
-function judgeRefusal({ cluster }: CheckContext, { process, atUs, node }: Announcement, findings: Findings) {
+function judgeRefusal(
+  { cluster }: CheckContext,
+  { process, atUs, node }: SimulationEvent,
+  findings: Findings,
+) {
   const server = cluster.world.state.processes[process]!;
   const state = server.state as RedisState | null;
   if (state === null) return;
@@ -37,7 +41,7 @@ class FirstRefusal {
     this.#us = isRefusing ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
 
-  heard({ event, process, atUs }: Announcement): void {
+  heard({ event, process, atUs }: SimulationEvent): void {
     const { world, scenario } = this.#context.cluster;
     const written = scenario.deployment.redis[process]?.config;
     if (written === undefined) return;

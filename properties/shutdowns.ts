@@ -1,6 +1,6 @@
 /** How a server ends that is told to: not before its replicas have everything. */
 import type { RedisState } from '../models/redis/index.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { wallOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
@@ -23,7 +23,7 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
     const taken = (state as RedisState).keyspace.map.size - keys;
     if (taken > 0) findings.violate(`${name} took ${taken} writes while it shut down`);
   };
-  const judge = (announcement: Announcement, since: Begun) => {
+  const judge = (announcement: SimulationEvent, since: Begun) => {
     const { process, node } = announcement;
     const { shutdown, config, load, replicas, offset } = processes[process]!.state as RedisState;
     compare(process, since);

@@ -5,7 +5,7 @@ import type { SentinelState } from '../models/sentinel/index.ts';
 import { FAST_INFO_MS, MAX_DESYNC_MS } from '../models/sentinel/periods.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import { parseVote } from '../src/domain/document/payload.ts';
-import type { Announcement } from '../src/engine/world.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
 import { type Course, courseChecker, heardBy, masterNamed } from './courses.ts';
 import {
   entries,
@@ -151,7 +151,7 @@ function retryChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
   /** Life and master → when it last tried, or voted for another, and in which epoch it voted. */
   const starts = new Map<string, { readonly wallUs: number; readonly voted: number }>();
-  const vote = (announcement: Announcement) => {
+  const vote = (announcement: SimulationEvent) => {
     const state = sentinelOf(cluster, announcement)!;
     if (isOwnVote(cluster, announcement)) return;
     const { candidate, epoch } = parseVote(announcement.message);

@@ -1,6 +1,6 @@
 /** Prints what the runs of every scenario in examples/surprises measure: `npx tsx scripts/surprises.ts [seeds] [name]`. */
 import { readdirSync } from 'node:fs';
-import { longestGapMs } from '../src/domain/metrics/figures.ts';
+import { downtimeMs } from '../src/domain/metrics/outage.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { simulate } from '../src/simulation/run/simulate.ts';
@@ -20,7 +20,7 @@ for (const file of readdirSync(FOLDER).filter((name) => name.includes(only))) {
     }
     for (const client of clients) {
       const { name, lost } = client;
-      note(observed, `${name}: longest gap`, `${(longestGapMs([client]) / 1000).toFixed(2)} s`);
+      note(observed, `${name}: longest gap`, `${(downtimeMs([client]) / 1000).toFixed(2)} s`);
       note(observed, `${name}: lost writes`, lost === null ? 'unknown' : String(lost.count));
     }
   }

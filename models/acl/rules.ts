@@ -1,5 +1,5 @@
 /** The rules of an ACL, one after the other (`on`, `>password`, `~keys`, `+command`). */
-import { commandOf } from '../redis/renaming.ts';
+import { commandOf } from '../renaming.ts';
 import { isCategory } from './commands.ts';
 import { blankUser, type Permissions, type User } from './user.ts';
 

@@ -4,6 +4,7 @@
  * reader's business.
  */
 import { matchesGlob } from '../glob.ts';
+import { type Renaming, renamingError } from '../renaming.ts';
 import type { RedisConfig } from './config.ts';
 import { setSpecial, specialText } from './directiveSpecials.ts';
 import { type Directive, MODELLED } from './directiveTable.ts';
@@ -17,7 +18,6 @@ import {
   parseMemoryOrPercent,
   parseOctal,
 } from './directiveValues.ts';
-import { type Renaming, renamingError } from './renaming.ts';
 
 export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 const SAVE_AND_NOSAVE = "shutdown options SAVE and NOSAVE can't be used simultaneously";

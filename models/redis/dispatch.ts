@@ -3,6 +3,7 @@
 import { errorReply, OK, QUEUED, type Reply, type Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
+import { requestByName } from '../renaming.ts';
 import { requestWords } from '../requestWords.ts';
 import { closeClient } from './clients.ts';
 import { execute } from './execute.ts';
@@ -11,7 +12,6 @@ import { makeRoom } from './memory.ts';
 import { holdClient, mustHold } from './pause.ts';
 import { propagateBatch } from './propagate.ts';
 import { refuse } from './refuse.ts';
-import { requestByName } from './renaming.ts';
 import { noteSlow, SLOW_US } from './slowlog.ts';
 import type { Client, RedisState } from './state.ts';
 import { flagsOf } from './words/commands.ts';

@@ -6,11 +6,11 @@ import type { ConnectionTable } from '../connectionTable.ts';
 import type { Machine } from '../machine.ts';
 import type { ConnectionId } from '../process.ts';
 import type { RandomStream } from '../random.ts';
+import type { CommandNames } from '../renaming.ts';
 import type { Backlog } from './backlog.ts';
 import type { RedisConfig } from './config.ts';
 import type { Counts, SlowCommand } from './counts.ts';
 import type { Keyspace } from './keyspace.ts';
-import type { CommandNames } from './renaming.ts';
 import type { ConfigFile, RedisDisk } from './spec.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';

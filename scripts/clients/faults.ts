@@ -1,7 +1,18 @@
 /** What happens to the cluster of docs/clients.md, and the scenario of each: one run has all configurations side by side. */
 
-import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import type { Scenario, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import {
+  crash,
+  isolate,
+  packetLoss,
+  pause,
+  plannedFailover,
+  powerOff,
+  shutdown,
+} from '../../src/experiment/faults/catalogue.ts';
+import { beginAt, during } from '../../src/experiment/faults/schedule.ts';
 import { parseScenario } from '../../src/input/load/load.ts';
+import { SECOND_US } from '../../src/util/time.ts';
 import type { Configuration } from './configurations.ts';
 
 export const CLUSTER = { downAfterSec: 5, failoverTimeoutSec: 10, writeMs: 20 };
@@ -26,7 +37,7 @@ export interface Fault {
   readonly durationSec: number;
   /** Where a run is long; `writeMs` of the cluster otherwise. */
   readonly writeMs?: number;
-  timeline(): readonly object[];
+  readonly timeline: readonly TimelineEntry[];
   /** In test/conformance/fixtures. */
   readonly recordings?: readonly string[];
 }
@@ -37,7 +48,7 @@ export const FAULTS = {
     meaning: 'The process of the master is killed and stays away.',
     isDeath: true,
     durationSec: 25,
-    timeline: () => [{ at: '0s', kill: 'r1' }],
+    timeline: beginAt(crash(['r1']), 0),
     recordings: ['clients-crash', 'go-redis-crash', 'lettuce-crash'],
   },
   hang: {
@@ -45,7 +56,7 @@ export const FAULTS = {
     meaning: `The process of the master is stopped for ${HANG_SEC} s, as by a disk that does not answer or a paused virtual machine; its connections stay.`,
     isDeath: true,
     durationSec: HANG_SEC + 25,
-    timeline: () => [{ at: '0s', pause: 'r1', for: `${HANG_SEC}s` }],
+    timeline: during(pause(['r1']), 0, HANG_SEC * SECOND_US),
     recordings: ['clients-freeze', 'go-redis-freeze', 'lettuce-freeze'],
   },
   unreachable: {
@@ -53,7 +64,7 @@ export const FAULTS = {
     meaning: `The machine of the master loses its network for ${UNREACHABLE_SEC} s. Where packets just vanish on the way, as behind a firewall, who has no time-out waits for ${VANISHED_SEC} s: the kernel repeats less and less often what was not acknowledged.`,
     isDeath: true,
     durationSec: UNREACHABLE_SEC + 25,
-    timeline: () => [{ at: '0s', isolate: 'r1', for: `${UNREACHABLE_SEC}s` }],
+    timeline: during(isolate(['r1']), 0, UNREACHABLE_SEC * SECOND_US),
     recordings: ['clients-unreachable', 'go-redis-unreachable'],
   },
   machine: {
@@ -63,31 +74,28 @@ export const FAULTS = {
     isDeath: true,
     durationSec: 2100,
     writeMs: 500,
-    timeline: () => [{ at: '0s', 'power-off': ['r1', 's1'] }],
+    timeline: beginAt(powerOff(['r1', 's1']), 0),
   },
   planned: {
     title: 'planned failover',
     meaning: 'An operator types `SENTINEL FAILOVER` at the first Sentinel.',
     isDeath: false,
     durationSec: 25,
-    timeline: () => [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }],
+    timeline: beginAt(plannedFailover(['s1'], 'mymaster'), 0),
   },
   restart: {
     title: 'whole cluster restarted',
     meaning: `All servers and Sentinels are shut down and started again ${RESTART_SEC} s later.`,
     isDeath: false,
     durationSec: RESTART_SEC + 20,
-    timeline: () => [
-      { at: '0s', stop: NODES },
-      { at: `${RESTART_SEC}s`, start: NODES },
-    ],
+    timeline: during(shutdown(NODES), 0, RESTART_SEC * SECOND_US),
   },
   loss: {
     title: `${LOSS.percent} % of packets lost`,
     meaning: `Between all machines ${LOSS.percent} % of packets are lost, for ${LOSS.sec} s.`,
     isDeath: false,
     durationSec: LOSS.sec + 10,
-    timeline: () => [{ at: '0s', network: { loss: `${LOSS.percent}%` }, for: `${LOSS.sec}s` }],
+    timeline: during(packetLoss(null, LOSS.percent * 10_000), 0, LOSS.sec * SECOND_US),
   },
 } as const satisfies Record<string, Fault>;
 
@@ -121,7 +129,6 @@ export function scenarioOf(
       options,
       write: `${fault.writeMs ?? CLUSTER.writeMs}ms`,
     })),
-    timeline: fault.timeline(),
   });
-  return parseScenario(text, `${name}.yaml`);
+  return { ...parseScenario(text, `${name}.yaml`), timeline: fault.timeline };
 }

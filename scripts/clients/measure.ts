@@ -1,5 +1,6 @@
 /** What each configuration sees of each fault: medians over seeds. */
-import { figuresOf, longestGapMs } from '../../src/domain/metrics/figures.ts';
+import { figuresOf } from '../../src/domain/metrics/figures.ts';
+import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { Configuration } from './configurations.ts';
@@ -41,7 +42,7 @@ export function measure(
   const switches = runs.flatMap(({ switchMs }) => (switchMs === null ? [] : [switchMs]));
   const outcomes = configurations.map(({ client }, place) => {
     const each = runs.map(({ clients }) => clients[place]!);
-    const seen = each.map((run) => ({ waitMs: longestGapMs([run]), lost: run.lost!.count }));
+    const seen = each.map((run) => ({ waitMs: downtimeMs([run]), lost: run.lost!.count }));
     return [client, medianOutcome(seen)] as const;
   });
   return { switchMs: switches.length === 0 ? null : median(switches), outcomes: new Map(outcomes) };

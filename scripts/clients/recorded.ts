@@ -1,6 +1,6 @@
 /** What real applications saw on real clusters, where a configuration was recorded. */
 import { isDeepStrictEqual } from 'node:util';
-import { longestGapMs } from '../../src/domain/metrics/figures.ts';
+import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { readRuns, scenarioOf } from '../../test/conformance/recordings.ts';
 import type { Configuration } from './configurations.ts';
 import { FAULTS, type Fault, type FaultName } from './faults.ts';
@@ -22,5 +22,5 @@ function seenIn(recording: string, { library, options }: Configuration): Outcome
   const seen = readRuns(recording).flatMap(({ clients }) =>
     clients.filter(({ name }) => name === recorded.name),
   );
-  return seen.map((client) => ({ waitMs: longestGapMs([client]), lost: client.lost!.count }));
+  return seen.map((client) => ({ waitMs: downtimeMs([client]), lost: client.lost!.count }));
 }

@@ -20,7 +20,7 @@ const COMMON: BuildOptions = {
   legalComments: 'none',
 };
 
-const STAND_INS = 'src/ui/lab/standIns';
+const STAND_INS = 'src/ui/lab/shims';
 
 /** What the readers of files need of node, as a page can have it. */
 const standIns: Plugin = {
@@ -28,7 +28,7 @@ const standIns: Plugin = {
   setup({ onResolve }) {
     const standIn = (name: string) => ({ path: resolve(`${STAND_INS}/${name}.ts`) });
     onResolve({ filter: /^node:/ }, ({ path }) => standIn(path.slice('node:'.length)));
-    onResolve({ filter: /^\.\/runScripts\.ts$/ }, () => standIn('runScripts'));
+    onResolve({ filter: /\/runScripts\.ts$/ }, () => standIn('runScripts'));
   },
 };
 

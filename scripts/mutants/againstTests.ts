@@ -19,9 +19,8 @@ const testsByRule = new Map(ruleCoverage(ROOT).rows.map(({ id, tests }) => [id, 
 const OF_THE_WHOLE = [
   'test/conformance/redis-suite',
   'test/engine',
-  ...['examples', 'expectations', 'fork', 'lateness', 'losses', 'timeline'].map(
-    (name) => `test/simulation/run/${name}`,
-  ),
+  ...['expectations', 'fork', 'lateness', 'losses', 'timeline'].map((name) => `test/simulation/run/${name}`),
+  'test/examples/scenarios',
   'test/examples/surprises',
   'test/properties/ticks',
 ];
@@ -29,7 +28,7 @@ const DEAR = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
 
 /** Files and folders for the stages: what carries the rule or mirrors the file, the room's folder, the whole, the dear ones. */
 function stagesFor({ file, rule }: Mutant): string[][] {
-  const folder = `test/${file.split('/')[1]}`;
+  const folder = `test/models/${file.split('/')[1]}`;
   const mirrored = `${folder}/${basename(file, '.ts')}.test.ts`;
   const near = [mirrored, ...(testsByRule.get(rule) ?? [])].filter(
     (path) => path.startsWith(`${folder}/`) && existsSync(`${ROOT}${path}`),

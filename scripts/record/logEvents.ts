@@ -1,13 +1,13 @@
 /** Lines of the logs of Redis and Sentinel → announcements, as the models would make them. */
 import { EVENTS, type EventName } from '../../models/events.ts';
-import type { Announcement } from '../../src/engine/world.ts';
+import type { SimulationEvent } from '../../src/engine/world.ts';
 import { parseLogLine as stampedLine } from '../../src/input/logs/logLine.ts';
 import { readSentinelLine } from '../../src/input/logs/sentinelLines.ts';
 import { readServerLine } from '../../src/input/logs/serverLines.ts';
 import { parseCtime, stampMs } from '../../src/util/text/calendar.ts';
 
 /** What a line of a log says happened; times in microseconds of the wall clock. */
-export type LoggedEvent = Omit<Announcement, 'process'>;
+export type LoggedEvent = Omit<SimulationEvent, 'process'>;
 
 /** How a process ended is seen at the process; `loaded` stands in no recording (docs/recording.md); the third is below the default level. */
 const PASSED_OVER: ReadonlySet<string> = new Set(['exited', 'loaded', 'replica-reconnecting']);

@@ -1,7 +1,7 @@
 /** What a scenario asks for that this machine cannot do to real processes: diagnostics at the place in the file. */
 import { lookUp } from '../../models/lookUp.ts';
+import { isActionName } from '../../src/domain/scenario/actionSyntax.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { isVerb } from '../../src/domain/scenario/written.ts';
 import { addError, type Problems, startOf, throwErrors } from '../../src/util/parsing/problems.ts';
 import { readText } from '../../src/util/parsing/source.ts';
 import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/util/parsing/yamlTree.ts';
@@ -49,7 +49,7 @@ function refuseEntry(entry: YamlNode, hasNamespaces: boolean, problems: Problems
 }
 
 function refuseVerb(verb: string, { keyAt }: YamlEntry, hasNamespaces: boolean, problems: Problems): void {
-  const isUnknown = isVerb(verb) && !RECORDED.includes(verb);
+  const isUnknown = isActionName(verb) && !RECORDED.includes(verb);
   const never = lookUp(NEVER, verb) ?? (isUnknown ? 'nothing plays it on real processes yet' : undefined);
   if (never !== undefined) {
     addError(problems, keyAt, `${verb} cannot be recorded: ${never}`, {

@@ -2,7 +2,7 @@
 
 import { argumentsOf } from '../../src/domain/document/actions/descriptions.ts';
 import type { RespJson, RunAction } from '../../src/domain/document/runDocument.ts';
-import type { TimelineEntry, Verb } from '../../src/domain/scenario/scenario.ts';
+import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { toMs } from '../../src/util/time.ts';
 import { nowUs, waitUntil } from './clock.ts';
 import { ask } from './control.ts';
@@ -24,7 +24,7 @@ export interface Stage {
 
 interface Step {
   readonly atUs: number;
-  readonly verb: Verb;
+  readonly verb: Action;
   /** The step whose effect this one takes back. */
   readonly undoes: Step | null;
 }
@@ -74,16 +74,16 @@ export class Timeline {
     else await this.#undo(verb, groups);
   }
 
-  #resolve(verb: Verb): Promise<Groups> {
+  #resolve(verb: Action): Promise<Groups> {
     const targets = 'groups' in verb ? (verb.groups ?? []) : 'target' in verb ? [verb.target] : [];
     return Promise.all(targets.map((target) => this.#stage.roles.resolve(target)));
   }
 
-  #note(action: Verb['do'], args: RunAction['args'], atUs = nowUs()): void {
+  #note(action: Action['do'], args: RunAction['args'], atUs = nowUs()): void {
     this.#done.push({ t: toMs(atUs - this.#zeroUs), do: action, args });
   }
 
-  async #apply(verb: Verb, groups: Groups): Promise<void> {
+  async #apply(verb: Action, groups: Groups): Promise<void> {
     const { servers, network } = this.#stage;
     const [names = []] = groups;
     const machines = this.#stage.roles.machinesOf(names);
@@ -121,7 +121,7 @@ export class Timeline {
     }
   }
 
-  async #undo(verb: Verb, groups: Groups): Promise<void> {
+  async #undo(verb: Action, groups: Groups): Promise<void> {
     switch (verb.do) {
       case 'pause':
         return this.#apply({ do: 'resume', target: [] }, groups);
@@ -139,7 +139,7 @@ export class Timeline {
   }
 
   /** A signal or a start takes effect while it is sent: it is noted with the time before. */
-  #each(action: Verb['do'], names: readonly string[], act: (name: string) => void): void {
+  #each(action: Action['do'], names: readonly string[], act: (name: string) => void): void {
     const atUs = nowUs();
     for (const name of names) act(name);
     this.#note(action, names, atUs);

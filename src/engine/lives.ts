@@ -12,7 +12,7 @@ import type { Process } from './worldState.ts';
 /** Of the recordings' machine: six servers that start together listen after 40 to 80 ms, one alone after 14 to 22 ms. */
 const CORES = 2;
 
-export class Lives {
+export class ProcessLifecycle {
   private readonly world: WorldAccess;
   private readonly programs: readonly Program[];
   private readonly loops: EventLoops;

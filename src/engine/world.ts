@@ -19,7 +19,7 @@ import type { ConnectFailure, Host, Signal } from '../../models/process.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
-import { Lives } from './lives.ts';
+import { ProcessLifecycle } from './lives.ts';
 import type { WorldPlan } from './program.ts';
 import { NO_ROUTE, type Way, wayBy } from './routes.ts';
 import type { Traffic } from './traffic.ts';
@@ -33,13 +33,13 @@ import { createState, type WorldState } from './worldState.ts';
 
 /** What an observer hears; with nobody listening an event costs next to nothing. */
 export type WorldEvents = {
-  announce: Announcement;
+  announce: SimulationEvent;
   /** Just before and just after somebody from outside does something to the cluster. */
   acting: undefined;
   acted: undefined;
 };
 
-export interface Announcement {
+export interface SimulationEvent {
   readonly atUs: number;
   readonly process: number;
   readonly node: string;
@@ -66,14 +66,14 @@ export class World {
    */
   onAction: (action: number) => void = () => {};
   private readonly loops: EventLoops;
-  private readonly lives: Lives;
+  private readonly lives: ProcessLifecycle;
   private readonly machineByAddress: ReadonlyMap<string, number>;
 
   constructor(plan: WorldPlan, state: WorldState = createState(plan)) {
     this.plan = plan;
     this.state = state;
     this.loops = new EventLoops(this, plan.programs);
-    this.lives = new Lives(this, plan.programs, this.loops);
+    this.lives = new ProcessLifecycle(this, plan.programs, this.loops);
     const machines = new Map(plan.machines.map(({ address }, index) => [address, index]));
     for (const [alias, address] of plan.aliases) machines.set(alias, machines.get(address) ?? NO_ROUTE);
     this.machineByAddress = machines;

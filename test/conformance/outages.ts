@@ -1,7 +1,7 @@
 /** How long applications could not write, and what they lost: recordings against seeds of the same scenario. */
 
 import { actOf, meaningOf } from '../../src/domain/document/actions/actions.ts';
-import { longestGapMs } from '../../src/domain/metrics/figures.ts';
+import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
 import { forUsOf, type Scenario, type TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -73,7 +73,7 @@ function outagesOf({ clients }: RecordedRun): ReadonlyMap<string, Outage> {
   return new Map(
     clients.map(({ name, gaps, lost }) => {
       const ofFault = gaps.filter(([from]) => from > BEFORE_FAULT_MS);
-      return [name, { waitMs: longestGapMs([{ gaps: ofFault }]), lost: lost?.count ?? 0 }];
+      return [name, { waitMs: downtimeMs([{ gaps: ofFault }]), lost: lost?.count ?? 0 }];
     }),
   );
 }

@@ -5,7 +5,7 @@ import { drawn } from '../../src/analysis/study/work.ts';
 import { greatest } from '../../src/domain/deployment/deployment.ts';
 import { failoversOf } from '../../src/domain/document/failovers.ts';
 import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/figures.ts';
-import { playBlows } from '../../src/experiment/runner/episode.ts';
+import { measureFault } from '../../src/experiment/runner/measureFault.ts';
 import { studyOf } from '../analysis/study/asking.ts';
 import { RECORDED_CLUSTERS, readRecordings, scenarioOf } from './recordings.ts';
 
@@ -35,7 +35,7 @@ function playedFailoversMs(): number[] {
   const { scenario } = variant!;
   return Array.from({ length: RUNS }, (_, run) => {
     const { blows, seed } = drawn(scenario, DEATH, 1, run);
-    return playBlows(scenario, blows, seed).failover!;
+    return measureFault(scenario, blows, seed).failover!;
   });
 }
 

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
-import { violationOf } from '../../properties/lawsOf.ts';
+import { violationOf } from '../../properties/protocolPropertiesOf.ts';
 import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { runOf } from '../../src/experiment/arbitraries/clusters.ts';

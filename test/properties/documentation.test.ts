@@ -1,10 +1,10 @@
 /** docs/properties.md says what the catalogue says. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { aboutProperty } from '../../properties/about.ts';
 import { ARENAS } from '../../properties/arena.ts';
 import { catalogue } from '../../properties/catalogue.ts';
 import type { Property } from '../../properties/property.ts';
+import { aboutProperty } from '../../src/ui/report/test/aboutProperty.ts';
 
 const PAGE = 'docs/properties.md';
 const BEGIN = '<!-- catalogue -->\n';

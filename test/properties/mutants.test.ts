@@ -7,17 +7,17 @@ import { catalogue } from '../../properties/catalogue.ts';
 import { Inspection } from '../../properties/checkRun.ts';
 import type { CheckContext, Verdict } from '../../properties/property.ts';
 import type { RunDocument } from '../../src/domain/document/runDocument.ts';
-import type { Announcement } from '../../src/engine/world.ts';
+import type { SimulationEvent } from '../../src/engine/world.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
-import { Play } from '../../src/simulation/run/play.ts';
 import { processOf } from '../../src/simulation/run/roles.ts';
+import { Simulation } from '../../src/simulation/run/simulation.ts';
 
-type Hear = (announcement: Announcement) => void;
+type Hear = (announcement: SimulationEvent) => void;
 
 interface Mutant {
   readonly change: string;
   /** Instead of passing the announcement on. */
-  readonly between?: (announcement: Announcement, context: CheckContext, hear: Hear) => void;
+  readonly between?: (announcement: SimulationEvent, context: CheckContext, hear: Hear) => void;
   /** After the run, before it is judged. */
   readonly after?: (run: RunDocument, context: CheckContext) => RunDocument;
   readonly seeds?: number;
@@ -26,12 +26,12 @@ interface Mutant {
   readonly scenario?: keyof typeof SCENARIOS;
 }
 
-const stateOf = <State>({ cluster }: CheckContext, { process }: Announcement) =>
+const stateOf = <State>({ cluster }: CheckContext, { process }: SimulationEvent) =>
   cluster.world.state.processes[process]!.state as State;
 
 /** Passes one kind of event on in its own way, and the others as they are. */
-function on(event: string, act: (announcement: Announcement, context: CheckContext, hear: Hear) => void) {
-  return (announcement: Announcement, context: CheckContext, hear: Hear) => {
+function on(event: string, act: (announcement: SimulationEvent, context: CheckContext, hear: Hear) => void) {
+  return (announcement: SimulationEvent, context: CheckContext, hear: Hear) => {
     if (announcement.event === event) act(announcement, context, hear);
     else hear(announcement);
   };
@@ -45,7 +45,7 @@ const twice = (event: string) =>
 
 const never =
   (...events: string[]) =>
-  (announcement: Announcement, _context: CheckContext, hear: Hear) => {
+  (announcement: SimulationEvent, _context: CheckContext, hear: Hear) => {
     if (!events.includes(announcement.event)) hear(announcement);
   };
 
@@ -54,7 +54,7 @@ const later = (event: string) =>
   on(event, (announcement, _context, hear) => hear({ ...announcement, atUs: announcement.atUs + LATER_US }));
 
 /** The Sentinel that announces, and its record of the master. */
-function recordOf(context: CheckContext, announcement: Announcement) {
+function recordOf(context: CheckContext, announcement: SimulationEvent) {
   const state = stateOf<SentinelState>(context, announcement);
   return { state, master: state.instances[state.masterIds[0]!]! };
 }
@@ -488,7 +488,7 @@ function judge(
   const whole = SCENARIOS[scenario ?? (property.arena === 'calm' ? 'dead-master' : 'isolated-master')];
   const durationUs = durationMs === undefined ? whole.scenario.durationUs : durationMs * 1000;
   const prepared = { ...whole, scenario: { ...whole.scenario, durationUs } };
-  const play = new Play(prepared, seed);
+  const play = new Simulation(prepared, seed);
   const inspection = new Inspection(play, [property], between);
   play.runTo();
   return inspection.judge(after(play.document(), inspection.context))[0]!.verdict;

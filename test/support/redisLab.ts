@@ -20,7 +20,7 @@ import {
   renderInfo,
 } from '../../models/redis/index.ts';
 import type { Program } from '../../src/engine/program.ts';
-import { type Announcement, World } from '../../src/engine/world.ts';
+import { type SimulationEvent, World } from '../../src/engine/world.ts';
 import { type Answers, type PeerState, type Plain, peerBehaviour, plain } from './redisPeer.ts';
 
 export interface LabOptions {
@@ -66,7 +66,7 @@ function configOf(lines: readonly string[]): RedisConfig {
 
 export class RedisLab {
   readonly world: World;
-  readonly heard: Announcement[] = [];
+  readonly heard: SimulationEvent[] = [];
   private readonly names: readonly string[];
 
   constructor(nodes: Readonly<Record<string, readonly string[]>>, options: LabOptions = {}) {
@@ -276,13 +276,13 @@ export class RedisLab {
   }
 
   /** Times in seconds at which this node announced the event, since `from`. */
-  times(node: string, event: Announcement['event'], from = 0): number[] {
+  times(node: string, event: SimulationEvent['event'], from = 0): number[] {
     return this.heard
       .filter((each) => each.node === node && each.event === event && each.atUs >= from * SECOND_US)
       .map(({ atUs }) => atUs / SECOND_US);
   }
 
-  messages(node: string, event: Announcement['event']): string[] {
+  messages(node: string, event: SimulationEvent['event']): string[] {
     return this.heard
       .filter((each) => each.node === node && each.event === event)
       .map(({ message }) => message);

@@ -2,9 +2,9 @@
 import { errorReply, type Reply, type Request } from '../../commands.ts';
 import { lookUp } from '../../lookUp.ts';
 import type { Host } from '../../process.ts';
+import { commandOf } from '../../renaming.ts';
 import { type CommandFlags, flags, flagsOfKind } from '../commandTable.ts';
 import { propagateWrite } from '../propagate.ts';
-import { commandOf } from '../renaming.ts';
 import type { Client, RedisState } from '../state.ts';
 import { DATA_COMMANDS } from './data.ts';
 import { Database } from './database.ts';

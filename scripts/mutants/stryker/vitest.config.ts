@@ -15,8 +15,9 @@ class QuickFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     include: [
-      'test/{sentinel,redis,network,client,engine}/**/*.test.ts',
-      'test/input/load/{directives,recordedDirectives,confFile,badInput}.test.ts',
+      'test/{models,engine}/**/*.test.ts',
+      'test/domain/deployment/{directives,recordedDirectives,confFile}.test.ts',
+      'test/input/load/badInput.test.ts',
       'test/simulation/run/{lateness,timeline,losses}.test.ts',
       'scripts/mutants/stryker/properties.test.ts',
     ],

@@ -2,7 +2,19 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import {
+  crash,
+  diskFull,
+  fillMemory,
+  isolate,
+  partition,
+  pause,
+  plannedFailover,
+  shutdown,
+  slowCommand,
+} from '../../experiment/faults/catalogue.ts';
+import { beginAt, during } from '../../experiment/faults/schedule.ts';
 import { type Group, groupsOf } from '../../simulation/run/groups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
@@ -32,7 +44,7 @@ interface Site {
   readonly forUs: number;
 }
 
-type Happening = Pick<Fault, 'text'> & { readonly verbs: readonly Verb[] };
+type Happening = Pick<Fault, 'text' | 'timeline'>;
 
 /** As many Sentinels that no majority is left. */
 function doomed({ group: { sentinels } }: Site): readonly string[] {
@@ -40,58 +52,50 @@ function doomed({ group: { sentinels } }: Site): readonly string[] {
 }
 
 const FULL = 0.95;
-const VALUE_BYTES = 100_000;
 const SLOW_SEC = 3;
 
 /** Null: it cannot happen there. */
 const FAULTS: Readonly<Record<string, (site: Site) => Happening | null>> = {
-  crash: ({ master }) => ({ text: `${master} crashes`, verbs: [{ do: 'kill', target: [master] }] }),
-  hang: ({ master, forUs }) => ({
-    text: `${master} hangs`,
-    verbs: [{ do: 'pause', target: [master], forUs }],
-  }),
+  crash: ({ master }) => ({ text: `${master} crashes`, timeline: beginAt(crash([master]), 0) }),
+  hang: ({ master, forUs }) => ({ text: `${master} hangs`, timeline: during(pause([master]), 0, forUs) }),
   unreachable: ({ master, forUs }) => ({
     text: `${master} is cut off`,
-    verbs: [{ do: 'isolate', target: [master], forUs }],
+    timeline: during(isolate([master]), 0, forUs),
   }),
   split: ({ master, others, forUs }) => ({
     text: `${master} loses the other nodes`,
-    verbs: [{ do: 'cut', groups: [[master], others], forUs }],
+    timeline: during(partition([[master], others]), 0, forUs),
   }),
   quorum: (site) => ({
     text: `${doomed(site).length} of ${site.group.sentinels.length} Sentinels crash`,
-    verbs: [{ do: 'kill', target: doomed(site) }],
+    timeline: beginAt(crash(doomed(site)), 0),
   }),
   disk: ({ master, forUs }) => ({
     text: `the disk of ${master} is full`,
-    verbs: [
-      { do: 'disk', target: [master], full: true, forUs },
-      { do: 'command', target: [master], words: ['BGSAVE'] },
+    timeline: [
+      ...during(diskFull([master]), 0, forUs),
+      { atUs: 0, verb: { do: 'command', target: [master], words: ['BGSAVE'] } },
     ],
   }),
-  memory({ master, maxmemoryBytes }) {
-    const words = ['DEBUG', 'POPULATE', String(Math.floor((FULL * maxmemoryBytes) / VALUE_BYTES))];
-    return maxmemoryBytes === 0
+  memory: ({ master, maxmemoryBytes }) =>
+    maxmemoryBytes === 0
       ? null
       : {
           text: `${master} fills its maxmemory`,
-          verbs: [{ do: 'command', target: [master], words: [...words, 'key', String(VALUE_BYTES)] }],
-        };
-  },
+          timeline: beginAt(fillMemory([master], FULL * maxmemoryBytes), 0),
+        },
   slow: ({ master }) => ({
     text: `a command takes ${SLOW_SEC} s`,
-    verbs: [{ do: 'command', target: [master], words: ['DEBUG', 'SLEEP', String(SLOW_SEC)] }],
+    timeline: beginAt(slowCommand([master], SLOW_SEC), 0),
   }),
   replica: ({ replicas: [replica] }) =>
-    replica === undefined ? null : { text: `${replica} crashes`, verbs: [{ do: 'kill', target: [replica] }] },
+    replica === undefined ? null : { text: `${replica} crashes`, timeline: beginAt(crash([replica]), 0) },
   lag: ({ replicas: [replica], forUs }) =>
-    replica === undefined
-      ? null
-      : { text: `${replica} hangs`, verbs: [{ do: 'pause', target: [replica], forUs }] },
+    replica === undefined ? null : { text: `${replica} hangs`, timeline: during(pause([replica]), 0, forUs) },
   refused: ({ replicas, needsReplicas }) =>
     replicas.length < 2 || !needsReplicas
       ? null
-      : { text: 'all replicas crash', verbs: [{ do: 'kill', target: replicas }] },
+      : { text: 'all replicas crash', timeline: beginAt(crash(replicas), 0) },
 };
 
 const DOWN_US = 5 * SECOND_US;
@@ -99,20 +103,15 @@ const NEXT_US = 30 * SECOND_US;
 
 /** One node after the other, the master last, once it has handed over. */
 function rollingRestart({ group, master, replicas }: Site): TimelineEntry[] {
-  const handOver: Verb = { do: 'command', target: [group.sentinels[0]!], words: failover(group) };
   const order = [...group.sentinels, ...replicas, null, master];
-  return order.flatMap((name, place): TimelineEntry[] => {
-    const atUs = place * NEXT_US;
-    if (name === null) return [{ atUs, verb: handOver }];
-    return [
-      { atUs, verb: { do: 'stop', target: [name] } },
-      { atUs: atUs + DOWN_US, verb: { do: 'start', target: [name] } },
-    ];
-  });
+  return order.flatMap((name, place) =>
+    name === null ? failoverAt(group, place * NEXT_US) : during(shutdown([name]), place * NEXT_US, DOWN_US),
+  );
 }
 
-const failover = ({ name }: Group) => ['SENTINEL', 'FAILOVER', name];
-const atOnce = (verbs: readonly Verb[]) => verbs.map((verb): TimelineEntry => ({ atUs: 0, verb }));
+function failoverAt({ name, sentinels }: Group, atUs: number): TimelineEntry[] {
+  return beginAt(plannedFailover([sentinels[0]!], name), atUs);
+}
 
 function siteOf({ redis }: Deployment, group: Group, forUs: number): Site {
   const { master, servers, sentinels } = group;
@@ -129,16 +128,11 @@ function siteOf({ redis }: Deployment, group: Group, forUs: number): Site {
 function ofGroup(site: Site): Omit<Fault, 'group' | 'kind'>[] {
   const faults = Object.entries(FAULTS).flatMap(([name, happen]) => {
     const happening = happen(site);
-    return happening === null ? [] : { name, text: happening.text, timeline: atOnce(happening.verbs) };
+    return happening === null ? [] : { name, ...happening };
   });
-  const { group } = site;
-  const target = [group.sentinels[0]!];
   return [
     ...faults,
-    {
-      ...{ name: 'planned', text: 'a planned failover', isHarmless: true },
-      timeline: atOnce([{ do: 'command', target, words: failover(group) }]),
-    },
+    { name: 'planned', text: 'a planned failover', isHarmless: true, timeline: failoverAt(site.group, 0) },
     { name: 'restart', text: 'a rolling restart', isHarmless: true, timeline: rollingRestart(site) },
   ];
 }

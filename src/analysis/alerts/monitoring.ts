@@ -1,4 +1,5 @@
 /** A cluster with Prometheus beside it: an exporter for each node, asked at a pace and at phases of its own. */
+
 import { unixUs } from '../../../models/calendar.ts';
 import type { ClientSpec } from '../../../models/client/state.ts';
 import { below, bitsOf } from '../../../models/random.ts';
@@ -7,8 +8,9 @@ import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/program.ts';
-import { Play } from '../../simulation/run/play.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
 import { processOf } from '../../simulation/run/roles.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import {
   type ExporterSpec,
   type ExporterState,
@@ -144,7 +146,7 @@ export interface Monitoring {
   readonly sinceUs: number;
   readonly zeroUnixMs: number;
   readonly endMs: number;
-  readonly play: Play;
+  readonly play: Simulation;
 }
 
 /** What is no exporter of a node answers each time, or never. */
@@ -171,11 +173,10 @@ export function monitor(
   seed: number,
 ): Monitoring {
   const exporters = exportersOf(installation);
-  const play = new Play(prepared, seed, {
+  const play = new Experiment(prepared, seed, {
     literalTicks: false,
     overhear: exporterIn(seed, exporters, wanted),
-  });
-  play.runTo();
+  }).run();
   const { cluster, zeroUs, endUs } = play;
   const [first] = exporters;
   const { fromUs } = prepared.scenario.clients.find(({ name }) => name === first!.name)!;

@@ -1,8 +1,10 @@
 /** What a process does for `sentinelsim alerts`: plays runs, and keeps of each which alerts fired and what the application saw. */
+
 import { gapsOf } from '../../domain/document/clients.ts';
+import { longestOutageMs } from '../../domain/metrics/outage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { recordsOf } from '../../simulation/run/losses.ts';
-import type { Play } from '../../simulation/run/play.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import { type Fired, metricsOf, watch } from './firings.ts';
 import type { Installation } from './installation.ts';
 import { type Monitoring, monitor } from './monitoring.ts';
@@ -43,13 +45,13 @@ export interface Watched {
 /** The application writes more often than that. */
 const SHORTEST_US = 1_000_000;
 
-function waitOf({ cluster, zeroUs }: Play, application: number): Pick<Watched, 'waitMs' | 'isOpen'> {
+function waitOf({ cluster, zeroUs }: Simulation, application: number): Pick<Watched, 'waitMs' | 'isOpen'> {
   const client = cluster.scenario.clients[application];
   const [record] = client === undefined || client.writeUs === null ? [] : recordsOf(cluster, client);
   if (record?.ackedAtUs === undefined) return { waitMs: null, isOpen: false };
   const endUs = cluster.world.nowUs;
   const gaps = gapsOf(record.ackedAtUs, zeroUs, zeroUs, endUs, SHORTEST_US).filter(([, to]) => to > 0);
-  const waitMs = Math.max(0, ...gaps.map(([from, to]) => to - Math.max(0, from)));
+  const waitMs = longestOutageMs.clippedAtZero(gaps);
   return { waitMs, isOpen: (gaps.at(-1)?.[1] ?? 0) >= (endUs - zeroUs) / 1000 };
 }
 

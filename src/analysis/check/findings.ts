@@ -2,7 +2,7 @@
 
 import { allowedIn, type Finding, type Found, find } from '../../input/lint/find.ts';
 import type { Severity } from '../../input/lint/rule.ts';
-import type { Site } from '../../input/lint/site.ts';
+import type { LintContext } from '../../input/lint/site.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems, throwErrors } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
@@ -13,7 +13,7 @@ import { costOf } from './played.ts';
 const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
 
 /** A rule that is allowed by a wrong name would go on being told, and a promise that is no time would count as kept. */
-function checkExtension(site: Site): void {
+function checkExtension(site: LintContext): void {
   const problems: Problems = [];
   const ids = RULES.map(({ id }) => id);
   for (const { id, at } of allowedIn(site)) {
@@ -32,13 +32,13 @@ function checkExtension(site: Site): void {
   throwErrors(problems);
 }
 
-function withCost(finding: Finding, site: Site): Finding {
+function withCost(finding: Finding, site: LintContext): Finding {
   const played = finding.fault === null ? null : costOf(site, finding.fault);
   return played === null ? finding : { ...finding, played };
 }
 
 /** `isTold`: what nobody reads need not be played. */
-export function findingsOf(site: Site, isTold: (finding: Finding) => boolean = () => true): Found {
+export function findingsOf(site: LintContext, isTold: (finding: Finding) => boolean = () => true): Found {
   checkExtension(site);
   const { findings, allowed } = find(site, RULES);
   const ordered = SEVERITIES.flatMap((severity) =>

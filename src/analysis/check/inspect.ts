@@ -1,16 +1,16 @@
 /** Reads a deployment for `check`: whatever is wrong with it, as much of it as can be read. */
 import { readBoxes } from '../../domain/deployment/boxes.ts';
 import { FLAT } from '../../domain/deployment/deployment.ts';
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/structure.ts';
-import { type Site, siteOf } from '../../input/lint/site.ts';
+import { type LintContext, siteOf } from '../../input/lint/site.ts';
 import { containersOf, type Found, readFiles } from '../../input/load/loadDeployment.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/source.ts';
 
 /** What Docker Compose does not even read is a finding, too; a path that leads to no deployment is not. */
-function refusedFile(error: unknown, path: string): Site {
+function refusedFile(error: unknown, path: string): LintContext {
   if (!(error instanceof InputError)) throw error;
   const { diagnostics } = error;
   const [first] = diagnostics;
@@ -37,7 +37,7 @@ function refusedFile(error: unknown, path: string): Site {
 const NO_DEPLOYMENT = /^(?:this is no compose file|the file has no services|cannot read|the file is)/;
 
 /** @throws InputError when there is nothing to look at. */
-export function inspect(path: string, reading: Reading): Site {
+export function inspect(path: string, reading: LoadOptions): LintContext {
   let found: Found;
   try {
     found = readFiles(path, reading, true);
@@ -47,7 +47,7 @@ export function inspect(path: string, reading: Reading): Site {
   return siteIn(found);
 }
 
-function siteIn({ draft: found, boxes, compose }: Found): Site {
+function siteIn({ draft: found, boxes, compose }: Found): LintContext {
   const { sentinels, redis, problems } = found;
   // Of Sentinels that do not start nobody knows what they would watch.
   const isRead = sentinels.length === 0 ? !hasErrors(problems) : true;

@@ -1,15 +1,19 @@
 /** What findings cost with the values of this deployment: played, not guessed. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
+import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { Fault, Played } from '../../input/lint/fault.ts';
-import { nameOf, type Site } from '../../input/lint/site.ts';
+import { type LintContext, nameOf } from '../../input/lint/site.ts';
 import { failoverTest } from '../../simulation/run/failoverTest.ts';
 import { recordsOf } from '../../simulation/run/losses.ts';
 import { type MasterPlan, plansOf } from '../../simulation/run/masterPlans.ts';
-import { Play } from '../../simulation/run/play.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import { OUTAGES } from './outages/catalogue.ts';
-import type { Course, Scene } from './outages/outage.ts';
+import type { FaultContext, FaultSchedule } from './outages/outage.ts';
 import { deploymentOf, heirIn, withHeir, without } from './staging.ts';
 
 const SEED = 1;
@@ -24,16 +28,18 @@ const STEP_US = 2_000_000;
 const SERVED_US = 500_000;
 
 /** To the end, or until the application writes again. */
-function playPause(play: Play, application: ClientPlan, fromUs: number): void {
-  const isServed = () =>
-    recordsOf(play.cluster, application).some(
-      ({ ackedAtUs }) => (ackedAtUs.at(-1) ?? 0) > play.cluster.world.nowUs - SERVED_US,
-    );
-  play.runTo(fromUs + STEP_US);
-  while (play.nowUs < play.endUs && !isServed()) play.runTo(play.nowUs + STEP_US);
+function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
+  const { cluster } = experiment.simulation;
+  const isServed = (): boolean =>
+    recordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, SERVED_US));
+  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isServed });
 }
 
-function sceneOf(deployment: Deployment, { group, crashAt, backAt }: MasterPlan, fault: Fault): Scene | null {
+function sceneOf(
+  deployment: Deployment,
+  { group, crashAt, backAt }: MasterPlan,
+  fault: Fault,
+): FaultContext | null {
   const { master } = group;
   const heir = heirIn(deployment, group, fault.heirs ?? [master]);
   if (heir === undefined) return null;
@@ -63,7 +69,7 @@ class Stage {
   /** Masters that nobody replaces. */
   readonly #hopeless = new Set<string>();
 
-  constructor(site: Site) {
+  constructor(site: LintContext) {
     this.#deployment = deploymentOf(site);
   }
 
@@ -96,10 +102,10 @@ class Stage {
 
   #show(
     deployment: Deployment,
-    course: Course,
+    course: FaultSchedule,
     client: string,
     fault: Fault,
-    { heir, nodes }: Scene,
+    { heir, nodes }: FaultContext,
   ): Shown | null {
     const staged = OUTAGES[fault.outage].changed === undefined ? null : [fault.outage, nodes];
     const key = JSON.stringify([client, course, staged, heir, fault.useless]);
@@ -114,9 +120,11 @@ class Stage {
       clients: [{ ...application, ...course.client }],
       timeline: course.timeline,
     };
-    const play = new Play({ scenario, isDeployment: false, path: '' }, SEED);
-    if (course.pauseAtMs === undefined) play.runTo();
-    else playPause(play, scenario.clients[0]!, 1000 * course.pauseAtMs);
+    const experiment = new Experiment(preparedFrom(scenario), SEED);
+    const play =
+      course.pauseAtMs === undefined
+        ? experiment.run()
+        : runUntilWritable(experiment, scenario.clients[0]!, 1000 * course.pauseAtMs);
     this.#events += play.cluster.world.handled;
     const shown = { scenario, run: play.document() };
     this.#runs.set(key, shown);
@@ -124,10 +132,10 @@ class Stage {
   }
 }
 
-const stages = new WeakMap<Site, Stage>();
+const stages = new WeakMap<LintContext, Stage>();
 
 /** What a fault costs; null: it cannot be played, a run shows nothing of it, or enough was played. */
-export function costOf(site: Site, fault: Fault): Played | null {
+export function costOf(site: LintContext, fault: Fault): Played | null {
   const stage = stages.get(site) ?? new Stage(site);
   stages.set(site, stage);
   return stage.cost(fault);

@@ -2,12 +2,12 @@
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { fileOf, keptBy } from '../../input/lint/rewriting.ts';
-import { nameOf, type Site } from '../../input/lint/site.ts';
+import { type LintContext, nameOf } from '../../input/lint/site.ts';
 import { refusedIn } from '../../input/lint/starting.ts';
 import type { Group } from '../../simulation/run/groups.ts';
 
 /** What a start script writes anew is lost by a restart, as in a file that cannot be written. */
-function withLoss<Draft extends RedisDraft | SentinelDraft>(site: Site, draft: Draft): Draft['node'] {
+function withLoss<Draft extends RedisDraft | SentinelDraft>(site: LintContext, draft: Draft): Draft['node'] {
   const { node } = draft;
   const { loss } = keptBy(site, draft);
   const isLost = node.configFile === 'writable' && loss !== null;
@@ -39,7 +39,7 @@ export function without(
 }
 
 /** Null: nobody knows what would run. */
-export function deploymentOf(site: Site): Deployment | null {
+export function deploymentOf(site: LintContext): Deployment | null {
   const { draft, boxes, compose } = site;
   const refused = refusedIn(site);
   if (refused === null) return null;

@@ -12,7 +12,7 @@ import {
   type Outcome,
   outcomesOf,
   type Trial,
-} from '../../experiment/runner/faults.ts';
+} from '../../experiment/runner/clientOutcomes.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { isWaitingForReturn } from '../../simulation/run/steps.ts';
 

@@ -5,12 +5,13 @@
 
 import { isNumeric } from '../../../models/network/address.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { crash, dnsFailure } from '../../experiment/faults/catalogue.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { failoverTest } from '../../simulation/run/failoverTest.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
-import { Play } from '../../simulation/run/play.ts';
 import { runningSentinels } from '../../simulation/run/roles.ts';
-import { carryOut, reachOf } from '../../simulation/run/verbs.ts';
 import { setting } from '../../util/text/numbers.ts';
 import { FIXED_ADDRESSES } from '../explain/forGoodWords.ts';
 
@@ -63,28 +64,24 @@ function crashesOf(deployment: Deployment): (atUs: number, lookupMs: number) => 
   const patienceUs = downAfterMs * 1000 + PATIENCE_US;
   const durationUs = Math.max(...CRASHES_US) + patienceUs;
   const scenario = { ...failoverTest(deployment), clients: [], timeline: [], durationUs };
-  const play = new Play({ scenario, isDeployment: false, path: '' }, 1);
+  const experiment = new Experiment(preparedFrom(scenario), 1);
+  const { simulation } = experiment;
   let isPromoted = false;
-  play.bus.on('announce', ({ event }) => {
+  simulation.bus.on('announce', ({ event }) => {
     isPromoted ||= event === '+promoted-slave';
   });
-  play.runTo(-1);
-  const { world } = play.cluster;
-  const before = world.snapshot();
+  const rewind = experiment.checkpoint();
   return (atUs, lookupMs) => {
-    if (play.nowUs >= 0) world.restore(before);
+    rewind();
     isPromoted = false;
-    play.at(atUs, () => {
-      for (const verb of [
-        { do: 'names', target, afterUs: lookupMs * 1000, forUs: null },
-        { do: 'kill', target },
-      ] as const) {
-        carryOut(play.cluster, reachOf(verb, [target], deployment), verb);
-      }
-    });
+    experiment.injectUnrecorded(dnsFailure(target, lookupMs * 1000), atUs);
+    experiment.injectUnrecorded(crash(target), atUs);
     const endUs = atUs + patienceUs;
-    const isDecided = () => isPromoted || areInTiltUntil(play.zeroUs + endUs, play.cluster);
-    for (let us = atUs; us < endUs && !isDecided(); us += STEP_US) play.runTo(us + STEP_US);
+    const isDecided = (): boolean =>
+      isPromoted ||
+      simulation.nowUs >= endUs ||
+      areInTiltUntil(simulation.zeroUs + endUs, simulation.cluster);
+    experiment.runUntil({ fromUs: atUs, stepUs: STEP_US, stopWhen: isDecided });
     return isPromoted;
   };
 }

@@ -1,7 +1,7 @@
 /** What stands in the way of every failover, whatever the seed: only another configuration helps. For `obstacle.ts`, which decides. */
 import { listensLocally } from '../../../models/acl/door.ts';
 import { isNumeric } from '../../../models/network/address.ts';
-import { commandNames, commandOf } from '../../../models/redis/renaming.ts';
+import { commandNames, commandOf } from '../../../models/renaming.ts';
 import { mostInAgreement } from '../../domain/deployment/agreement.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
 import { answersWhereItSays, foundByOthers, nodeAt } from '../../domain/deployment/whereabouts.ts';
@@ -13,7 +13,7 @@ import { type Evidence, viewAt } from './evidence.ts';
 import { ALIVE_MS } from './unseen.ts';
 import { knowsNobody, type MasterView } from './view.ts';
 
-export type ForGood =
+export type PermanentBlocker =
   /** Fewer Sentinels watch the master than its quorum asks for. */
   | 'few-sentinels'
   /** Known Sentinels that are not there count when votes are counted. */
@@ -57,12 +57,16 @@ function serversOf({ story }: Evidence, { servers }: Group): RedisNode[] {
 }
 
 /** Why a master has no replica. */
-function aloneForGood({ story }: Evidence): ForGood {
+function aloneForGood({ story }: Evidence): PermanentBlocker {
   return astrayOf(story.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
 }
 
 /** Why too few Sentinels agree, by what the one knows that most agree with. */
-export function quorumForGood(evidence: Evidence, view: MasterView, episode: Episode): ForGood | null {
+export function quorumForGood(
+  evidence: Evidence,
+  view: MasterView,
+  episode: Episode,
+): PermanentBlocker | null {
   const group = groupOf(evidence, episode.master);
   if (group === undefined) return null;
   if (isNowhere(evidence, group, episode.host)) return 'nowhere';
@@ -80,7 +84,7 @@ export function quorumForGood(evidence: Evidence, view: MasterView, episode: Epi
 }
 
 /** Why none of the attempts to come will go better than the last one. */
-export function placeForGood(evidence: Evidence, { master, host }: Episode): ForGood | null {
+export function placeForGood(evidence: Evidence, { master, host }: Episode): PermanentBlocker | null {
   const group = groupOf(evidence, master);
   return group !== undefined && isNowhere(evidence, group, host) ? 'nowhere' : null;
 }
@@ -97,7 +101,7 @@ function isNowhere({ story }: Evidence, { name, sentinels }: Group, host: string
 }
 
 /** Why so many Sentinels can never agree: too few let another one in, or are where they say. */
-function closedForGood({ story }: Evidence, { sentinels }: Group, needed: number): ForGood | null {
+function closedForGood({ story }: Evidence, { sentinels }: Group, needed: number): PermanentBlocker | null {
   const deployment = story.deployment!;
   const own = deployment.sentinels.filter(({ name }) => sentinels.includes(name));
   if (mostInAgreement(own, deployment.wiring) >= needed) {
@@ -116,7 +120,7 @@ function hasOneId({ story }: Evidence, { sentinels }: Group): boolean {
 }
 
 /** Why an attempt failed, as every other one will. */
-export function attemptsForGood(evidence: Evidence, attempt: RunFailover): ForGood | null {
+export function attemptsForGood(evidence: Evidence, attempt: RunFailover): PermanentBlocker | null {
   const { master, from, outcome, leader, abortedAt } = attempt;
   const group = groupOf(evidence, master);
   if (group === undefined || abortedAt === null) return null;
@@ -132,7 +136,11 @@ export function attemptsForGood(evidence: Evidence, attempt: RunFailover): ForGo
   return outcome === 'no-good-replica' && view !== undefined ? replicasForGood(evidence, group, view) : null;
 }
 
-function replicasForGood(evidence: Evidence, group: Group, { replicas }: MasterView): ForGood | null {
+function replicasForGood(
+  evidence: Evidence,
+  group: Group,
+  { replicas }: MasterView,
+): PermanentBlocker | null {
   if (replicas.length > 0) {
     if (replicas.every(({ slavePriority }) => slavePriority === 0)) return 'priority-0';
     if (areElsewhere(evidence, group)) return 'replicas-elsewhere';

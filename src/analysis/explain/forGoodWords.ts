@@ -10,7 +10,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { inWords } from '../../util/text/numbers.ts';
 import { monitored, type StoryContext } from './context.ts';
 import type { Lasting } from './explanation.ts';
-import type { ForGood } from './forGood.ts';
+import type { PermanentBlocker } from './forGood.ts';
 
 interface Facts {
   readonly deployment: Deployment;
@@ -59,7 +59,7 @@ function isIdWritten({ deployment, group }: Facts): boolean {
   return own.some(({ lines }) => lines === undefined || lines.has('myid'));
 }
 
-const WORDS: Readonly<Record<ForGood, Words>> = {
+const WORDS: Readonly<Record<PermanentBlocker, Words>> = {
   'few-sentinels': {
     place: 'sentinel',
     why: ({ group: { sentinels }, record: { quorum } }) =>
@@ -214,7 +214,7 @@ function positionOf({ redis, sentinels }: Deployment, name: string, line: string
   return node.lines?.get(line) ?? node.at;
 }
 
-export function lastingOf(story: StoryContext, master: string, reason: ForGood): Lasting {
+export function lastingOf(story: StoryContext, master: string, reason: PermanentBlocker): Lasting {
   const deployment = story.deployment!;
   const group = groupsOf(deployment).find(({ name }) => name === master)!;
   const facts = { deployment, group, record: monitored(story, master)! };

@@ -9,13 +9,13 @@ import type { RunClient, RunDocument } from '../../domain/document/runDocument.t
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/program.ts';
-import type { Announcement } from '../../engine/world.ts';
+import type { SimulationEvent } from '../../engine/world.ts';
 import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
 import { type Cluster, processesOf } from '../../simulation/run/cluster.ts';
 import { lossesOf, recordsOf } from '../../simulation/run/losses.ts';
-import { Play } from '../../simulation/run/play.ts';
 import { processOf } from '../../simulation/run/roles.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
 import { Ear, overheard, type Wait } from './overhear.ts';
 import { type ServerRefusal, serverRefusals } from './serverRefusals.ts';
@@ -70,7 +70,7 @@ export interface ClientWait extends Omit<Wait, 'fromUs' | 'untilUs'> {
   readonly until: number | null;
 }
 
-function waitsHeard({ cluster, zeroUs }: Play, ears: ReadonlyMap<string, Ear>): ObservedRun['waits'] {
+function waitsHeard({ cluster, zeroUs }: Simulation, ears: ReadonlyMap<string, Ear>): ObservedRun['waits'] {
   const { world, scenario } = cluster;
   const nodeNoted = notedIn(cluster);
   const named = (place: string, client: string) => nodeNoted(place, client) ?? place;
@@ -146,11 +146,12 @@ export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
     ears.set(client.name, ear);
     return overheard(client, ear);
   };
-  const play = new Play(longer, seed, { literalTicks: false, overhear });
+  const play = new Simulation(longer, seed, { literalTicks: false, overhear });
   const { cluster, zeroUs, bus } = play;
   const looks: Look[] = [];
   const look = (event: string) => lookAtAll(cluster, zeroUs, event, looks);
-  const onAnnounce = (announcement: Announcement) => noteAnnouncement(cluster, zeroUs, announcement, looks);
+  const onAnnounce = (announcement: SimulationEvent) =>
+    noteAnnouncement(cluster, zeroUs, announcement, looks);
   const onActing = () => look('action');
   bus.on('announce', onAnnounce);
   bus.on('acting', onActing);
@@ -173,7 +174,7 @@ export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
     waits,
     plans: prepared.scenario.clients,
     seenBy: (client) => seenBy(prepared, seed, client),
-    refusals: serverRefusals(play, () => new Play(longer, seed)),
+    refusals: serverRefusals(play, () => new Simulation(longer, seed)),
     later: () => {
       if (later === null) play.runTo();
       later ??= storySoFar();
@@ -190,7 +191,12 @@ export function probeEveryUs(durationUs: number): number {
   return Math.max(PROBE_EVERY_US, Math.ceil(durationUs / PROBES_MAX));
 }
 
-function noteAnnouncement(cluster: Cluster, zeroUs: number, announcement: Announcement, into: Look[]): void {
+function noteAnnouncement(
+  cluster: Cluster,
+  zeroUs: number,
+  announcement: SimulationEvent,
+  into: Look[],
+): void {
   const { event, message, process, atUs, node } = announcement;
   if (!LOOKED_AT.has(event)) return;
   const state = cluster.world.state.processes[process]!.state as SentinelState | null;

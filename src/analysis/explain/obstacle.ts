@@ -11,7 +11,7 @@ import { noQuorumSteps } from './downSteps.ts';
 import type { Episode } from './episodes.ts';
 import { type Evidence, eventsIn, looksIn, quorumOf, viewAt } from './evidence.ts';
 import type { Ahead, Step } from './explanation.ts';
-import { attemptsForGood, type ForGood, placeForGood, quorumForGood } from './forGood.ts';
+import { attemptsForGood, type PermanentBlocker, placeForGood, quorumForGood } from './forGood.ts';
 import { FIXED_ADDRESSES } from './forGoodWords.ts';
 import type { Look } from './observe.ts';
 import { curesOf } from './selection.ts';
@@ -24,7 +24,7 @@ export interface Obstacle {
   readonly steps: readonly Step[];
   readonly toChange: readonly string[];
   /** Null or left out: another time it may go well. */
-  readonly forGood?: ForGood | null;
+  readonly forGood?: PermanentBlocker | null;
 }
 
 /** An episode without a failover that succeeded. */
@@ -104,7 +104,7 @@ function attemptsFailed({ evidence, attempts: all }: Situation): Obstacle | null
 }
 
 /** Of the last attempt, or of the last that got as far as choosing a replica: that one Sentinel was not elected is luck. */
-function lastingReason(evidence: Evidence, ended: readonly RunFailover[]): ForGood | null {
+function lastingReason(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
   const last = ended.at(-1);
   if (last === undefined) return null;
   const chose = ended.findLast(({ outcome }) => outcome !== 'not-elected');

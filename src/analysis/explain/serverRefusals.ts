@@ -3,8 +3,8 @@ import type { WriteRecord } from '../../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../../models/redis/index.ts';
 import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import type { Play } from '../../simulation/run/play.ts';
 import { processOf } from '../../simulation/run/roles.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import { count, span } from '../../util/text/numbers.ts';
 import { toMs } from '../../util/time.ts';
 import type { Step } from './explanation.ts';
@@ -23,7 +23,7 @@ export interface ServerRefusal {
 const KINDS = new Set(['OOM', 'MISCONF', 'READONLY', 'NOREPLICAS', 'LOADING']);
 
 /** `again` plays the same run from its start. */
-export function serverRefusals({ cluster, zeroUs }: Play, again: () => Play): ServerRefusal[] {
+export function serverRefusals({ cluster, zeroUs }: Simulation, again: () => Simulation): ServerRefusal[] {
   const heard = cluster.scenario.clients.flatMap(({ name }) => {
     const state = processOf(cluster, name).state as WriteRecord | null;
     const refused = state?.refused.filter(({ kind }) => KINDS.has(kind)) ?? [];

@@ -1,6 +1,8 @@
 /** What a client waited for while nothing came to it, what ended that, and what would have ended it sooner. */
+
 import { mendsOf } from '../../domain/clients/mends.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
+import { longestOutageMs } from '../../domain/metrics/outage.ts';
 import { count, span } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step } from './explanation.ts';
@@ -129,10 +131,7 @@ function changesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): stri
   const plan = run!.plans.find(({ name }) => name === client.name)!;
   for (const mend of mendsOf(plan)) {
     const gaps = gapsOf(run!.seenBy(mend.client));
-    const left = Math.max(
-      0,
-      ...gaps.filter((gap) => gap[0] < to && gap[1] > from).map((gap) => gap[1] - gap[0]),
-    );
+    const left = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
     if (left < (to - from) / 2) return [`${mend.text}: then the gap is ${left === 0 ? 'gone' : span(left)}`];
   }
   return [];

@@ -1,7 +1,9 @@
 /** Rehearses a document in a thread of its own, with limits. */
+
 import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { distFile } from '../../util/distFile.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { inputError, startOf } from '../../util/parsing/problems.ts';
 import type { Rehearsed } from './rehearse.ts';
@@ -9,7 +11,7 @@ import type { Rehearsed } from './rehearse.ts';
 export interface Order {
   readonly file: string;
   readonly deployment: string;
-  readonly reading: Reading;
+  readonly reading: LoadOptions;
   readonly seed: number;
   /** What a script is called with. */
   readonly given: readonly string[];
@@ -22,13 +24,10 @@ const WORK_MS = 30_000;
 const LOOK_MS = 250;
 const MEMORY_MB = 1_024;
 
-/** The bundled thread, seen from the bundle, from compiled modules and from the sources. */
-const PLACES = ['./rehearse.js', '../../rehearse.js', '../../dist/rehearse.js'];
-
 function threadFile(): URL {
-  const found = PLACES.map((place) => new URL(place, import.meta.url)).find((place) => existsSync(place));
-  if (found === undefined) throw new Error('rehearse.js is missing: npm run build makes it');
-  return found;
+  const file = distFile('rehearse.js');
+  if (!existsSync(file)) throw new Error('rehearse.js is missing: npm run build makes it');
+  return file;
 }
 
 function endless({ file }: Order, why: string): InputError {

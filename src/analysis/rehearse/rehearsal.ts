@@ -2,13 +2,13 @@
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Restoration } from '../../experiment/host/containers/dataFiles.ts';
+import { nameFolder } from '../../experiment/host/containers/files.ts';
+import { type Look, lookOf } from '../../experiment/host/containers/look.ts';
+import { seconds } from '../../experiment/host/containers/site.ts';
 import type { Act, DockerHost } from '../../experiment/host/dockerHost.ts';
 import { openHost } from '../../experiment/host/openHost.ts';
 import type { Ran } from '../../experiment/host/shell/shell.ts';
-import type { Restoration } from '../../experiment/host/site/dataFiles.ts';
-import { nameFolder } from '../../experiment/host/site/files.ts';
-import { type Look, lookOf } from '../../experiment/host/site/look.ts';
-import { seconds } from '../../experiment/host/site/site.ts';
 import { namesIn } from '../../input/docker/files.ts';
 import type { Runbook, Step, TypedLine } from './reading/step.ts';
 

@@ -1,9 +1,9 @@
 /** Rehearses a document: each step with what became of it. */
 
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Box } from '../../experiment/host/site/box.ts';
-import { lookOf } from '../../experiment/host/site/look.ts';
+import type { RunningContainer } from '../../experiment/host/containers/box.ts';
+import { lookOf } from '../../experiment/host/containers/look.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { inputError, startOf } from '../../util/parsing/problems.ts';
@@ -83,7 +83,7 @@ interface Opened {
 }
 
 /** Of a deployment that does not start, the rest of a document is judged as if that were mended. */
-function open(path: string, given: Reading): Opened {
+function open(path: string, given: LoadOptions): Opened {
   const reading = { ...given, sentinelsOptional: true } as const;
   try {
     return { prepared: prepare(path, reading), unstartable: null };
@@ -127,7 +127,7 @@ function withFinding(block: Block, finding: Finding): Block {
   return { ...block, verdict: 'wrong', what: findings[0]!.what, findings };
 }
 
-function publishedOf(boxes: readonly Box[]): string[] {
+function publishedOf(boxes: readonly RunningContainer[]): string[] {
   const ports = boxes.filter(({ nodes }) => nodes.length > 0).flatMap(({ service }) => service.ports);
   return [...new Set(ports.flatMap(({ published }) => (published === null ? [] : [String(published)])))];
 }
@@ -146,7 +146,7 @@ function typedIn({ lines }: Step): string[] {
 export async function rehearse(
   file: string,
   path: string,
-  reading: Reading,
+  reading: LoadOptions,
   seed: number,
   given: readonly string[] = [],
 ): Promise<Rehearsed> {

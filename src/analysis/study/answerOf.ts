@@ -1,7 +1,7 @@
 /** From what was played to the answer. */
 import { quantile } from '../../domain/metrics/quantile.ts';
-import type { Fault } from '../../experiment/faults/faults.ts';
 import { lengthText } from '../../experiment/faults/lengths.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { VERSION } from '../../util/version.ts';

@@ -1,7 +1,7 @@
 /** Drills: scenario files among the faults of a year, whose timelines are played on every variant. */
 
-import type { Fault } from '../../experiment/faults/faults.ts';
-import { APPLICATION } from '../../experiment/faults/mishaps.ts';
+import { APPLICATION } from '../../experiment/faults/injections.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { loadCourse } from '../../input/load/load.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';

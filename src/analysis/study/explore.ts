@@ -1,15 +1,16 @@
 /** Plays a study. */
+import { distFile } from '../../util/distFile.ts';
 import type { Answer } from './answer.ts';
 import { answerOf } from './answerOf.ts';
 import { onCores } from './cores.ts';
-import type { JobResult, Player } from './jobs.ts';
-import { Race } from './race.ts';
+import type { JobExecutor, JobResult } from './jobs.ts';
+import { AdaptiveSampler } from './race.ts';
 import type { Study } from './study.ts';
 import { worstRun } from './worst.ts';
 
 export interface Exploring {
   /** Who plays the runs, and is closed by whoever made it; all cores of this machine when it is left out. */
-  readonly player?: Player;
+  readonly player?: JobExecutor;
   /** Ends it early, with the answer so far. */
   readonly stop?: AbortSignal;
   /** Called with every result. */
@@ -18,15 +19,13 @@ export interface Exploring {
   readonly folder?: string | null;
 }
 
-/** Beside the bundled command line. */
-const WORKER = new URL('../../worker.js', import.meta.url);
 const NEVER = new AbortController().signal;
 
 /** Answers so far, the last of them for good. */
 export async function* explore(study: Study, exploring: Exploring = {}): AsyncGenerator<Answer> {
   const { stop = NEVER, progress, folder = null } = exploring;
-  const player = exploring.player ?? onCores(WORKER);
-  const race = new Race(study);
+  const player = exploring.player ?? onCores(distFile('worker.js'));
+  const race = new AdaptiveSampler(study);
   const endsAt = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
   let runs = 0;
   try {

@@ -2,14 +2,14 @@
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { duration, durationRange } from '../../domain/scenario/shapes.ts';
+import type { Length } from '../../experiment/faults/lengths.ts';
 import {
   DEFAULT_PRESET,
   type Fault,
-  MISHAP_NAMES,
   PER_WORDS,
   PRESETS,
-} from '../../experiment/faults/faults.ts';
-import type { Length } from '../../experiment/faults/lengths.ts';
+  STUDY_FAULT_KINDS,
+} from '../../experiment/faults/yearlyRates.ts';
 import { lazy } from '../../util/memoize.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
@@ -39,7 +39,7 @@ const changedFault = lazy(() => z.strictObject({ perYear: rate().optional(), len
 const ownFault = lazy(() =>
   z.strictObject({
     about: z.string().optional(),
-    does: z.enum(MISHAP_NAMES),
+    does: z.enum(STUDY_FAULT_KINDS),
     per: z.enum(PER_WORDS).optional(),
     perYear: rate(),
     length: length(),

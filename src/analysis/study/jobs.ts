@@ -27,7 +27,7 @@ export interface JobResult {
 }
 
 /** Whoever carries out jobs. Results may come in any order; it ends early, without an error, when `stop` is given. */
-export interface Player {
+export interface JobExecutor {
   play(jobs: readonly Job[], stop: AbortSignal): AsyncIterable<JobResult>;
   close(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 /** A study in parts, for machines that do not know of each other: each plays its own, and one puts them together. */
-import type { Job, Player } from './jobs.ts';
-import { Race } from './race.ts';
+import type { Job, JobExecutor } from './jobs.ts';
+import { AdaptiveSampler } from './race.ts';
 import type { Results } from './store.ts';
 import type { Study } from './study.ts';
 
@@ -12,7 +12,7 @@ export interface Part {
 
 /** All that a study without decisions on the way plays. */
 export function jobsOf(study: Study): readonly Job[] {
-  return new Race({ ...study, isFixed: true }).next().map(({ job }) => job);
+  return new AdaptiveSampler({ ...study, isFixed: true }).next().map(({ job }) => job);
 }
 
 /** Dealt out in the order of their keys, which is as good as shuffled: long and short ones are spread evenly. */
@@ -31,7 +31,7 @@ export function missingIn(results: Results, jobs: readonly Job[]): readonly Job[
 /** The number of runs that were played or known. */
 export async function playPart(
   jobs: readonly Job[],
-  player: Player,
+  player: JobExecutor,
   stop: AbortSignal,
   progress: (runs: number) => void,
 ): Promise<number> {

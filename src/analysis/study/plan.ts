@@ -2,16 +2,17 @@
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { DEFAULT_PRESET, PRESETS } from '../../experiment/faults/faults.ts';
-import { APPLICATION } from '../../experiment/faults/mishaps.ts';
+import { APPLICATION } from '../../experiment/faults/injections.ts';
+import { DEFAULT_PRESET, PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { readRequirements } from '../../experiment/requirements/requirements.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import { applicationsOf } from '../../experiment/runner/applications.ts';
 import { savedEveryMs, serversWithDumpAlone } from '../../experiment/runner/dumps.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { mastersOf } from '../../simulation/run/groups.ts';
-import { Play } from '../../simulation/run/play.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, distinct, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
 import { count, list, thousands } from '../../util/text/numbers.ts';
@@ -156,7 +157,7 @@ export function reportSilent(
   at: Position,
   problems: Problems,
 ): void {
-  const play = new Play({ scenario, isDeployment: false, path: '' }, 1);
+  const play = new Simulation(preparedFrom(scenario), 1);
   play.runTo(0);
   const [client] = play.document().clients;
   if (client === undefined || client.acked > 0) return;

@@ -30,7 +30,7 @@ interface Planned {
   readonly trial: number;
 }
 
-export class Race extends Standings {
+export class AdaptiveSampler extends Standings {
   isFirm = false;
   #looks = 0;
 

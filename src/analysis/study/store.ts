@@ -1,7 +1,7 @@
 /** Results on disk, as JSON lines: a study that was stopped, even by a kill, goes on where it was. */
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
-import type { Job, JobResult, Player } from './jobs.ts';
+import type { Job, JobExecutor, JobResult } from './jobs.ts';
 
 /** Key → the line that has its result. */
 export type Results = ReadonlyMap<string, string>;
@@ -57,7 +57,7 @@ function lineOf({ key, outcomes }: JobResult): string {
 }
 
 /** Has jobs played that no result in the file or among `others` stands for, and adds theirs to the file. */
-export function remembering(player: Player, file: string, others: Results = new Map()): Player {
+export function remembering(player: JobExecutor, file: string, others: Results = new Map()): JobExecutor {
   const isThere = existsSync(file);
   if (isThere) mend(file);
   const own = readResults(isThere ? [file] : []);

@@ -1,8 +1,8 @@
 /** What is asked: variants of a deployment, the faults of a year, and what must hold. */
 
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { Fault } from '../../experiment/faults/faults.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import type { StudySetting } from './answer.ts';
@@ -14,7 +14,7 @@ export interface Variant {
   readonly isCurrent: boolean;
   /** Where it was read from, and what was said beside the path. */
   readonly path: string;
-  readonly reading: Reading;
+  readonly reading: LoadOptions;
   /** With its machines and its application; nothing happens in it yet. */
   readonly scenario: Scenario;
 }

@@ -1,10 +1,10 @@
 /** Study files: what a command's options say, and more. */
 import { dirname } from 'node:path';
 import * as z from 'zod';
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { deploymentSchema } from '../../domain/scenario/schema.ts';
 import { name, word } from '../../domain/scenario/shapes.ts';
-import type { Fault } from '../../experiment/faults/faults.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { type Application, readApplication } from '../../experiment/runner/applications.ts';
 import { readingOf } from '../../input/load/load.ts';
 import { lazy } from '../../util/memoize.ts';
@@ -63,7 +63,7 @@ export const studySchema = lazy(() =>
 /** A deployment with what is said beside its path. */
 export interface Place {
   readonly path: string;
-  readonly reading: Reading;
+  readonly reading: LoadOptions;
 }
 
 export interface NamedVariant {

@@ -1,6 +1,6 @@
 /** A study in a few words, for programs: what the options of `sentinelsim explore` say. */
 
-import type { Fault } from '../../experiment/faults/faults.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { readApplication } from '../../experiment/runner/applications.ts';
 import { type Problems, throwErrors } from '../../util/parsing/problems.ts';
 import { readDimension } from './dimensions.ts';

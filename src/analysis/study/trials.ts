@@ -1,6 +1,7 @@
 /** What is played of a study: each fault on the master and on others, and the master's death by itself. */
-import type { Fault } from '../../experiment/faults/faults.ts';
-import { type Part, victimsOf } from '../../experiment/faults/mishaps.ts';
+
+import { type Part, victimsOf } from '../../experiment/faults/injections.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import type { Variant } from './study.ts';
 import type { Trial } from './work.ts';
 

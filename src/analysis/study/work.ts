@@ -3,11 +3,17 @@
 import { createHash } from 'node:crypto';
 import { bitsOf } from '../../../models/random.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { Fault } from '../../experiment/faults/faults.ts';
+import {
+  type FaultInjection,
+  injectionsOf,
+  type Part,
+  type Victim,
+  victimsOf,
+} from '../../experiment/faults/injections.ts';
 import { drawnMs } from '../../experiment/faults/lengths.ts';
-import { type Blow, blowsOf, type Part, type Victim, victimsOf } from '../../experiment/faults/mishaps.ts';
+import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { readOnce } from '../../experiment/pool/clusterText.ts';
-import { playBlows } from '../../experiment/runner/episode.ts';
+import { measureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { plainText } from '../../util/text/plainText.ts';
 import { VERSION } from '../../util/version.ts';
@@ -33,7 +39,7 @@ export interface Drawn {
   readonly seed: number;
   readonly forMs: number;
   readonly victim: Victim;
-  readonly blows: readonly Blow[];
+  readonly blows: readonly FaultInjection[];
 }
 
 export function drawn(scenario: Scenario, trial: Trial, seed: number, run: number): Drawn {
@@ -41,15 +47,15 @@ export function drawn(scenario: Scenario, trial: Trial, seed: number, run: numbe
   const forMs = drawnMs(trial.length, run, ((bitsOf(luck, 'length') >>> 0) + 0.5) / 0x100000000);
   const victims = victimsOf(trial, trial.part, scenario.deployment);
   const victim = victims[(bitsOf(luck, 'victim') >>> 0) % victims.length]!;
-  return { seed: luck, forMs, victim, blows: blowsOf(trial, victim, forMs, scenario.deployment) };
+  return { seed: luck, forMs, victim, blows: injectionsOf(trial, victim, forMs, scenario.deployment) };
 }
 
-export function playJob({ key, cluster, fault, seed, first, count }: Job): JobResult {
+export function runJob({ key, cluster, fault, seed, first, count }: Job): JobResult {
   const scenario = readOnce<Scenario>(cluster);
   const trial = readOnce<Trial>(fault);
   const outcomes = Array.from({ length: count }, (_, place): Outcome => {
     const run = drawn(scenario, trial, seed, first + place);
-    return playBlows(scenario, run.blows, run.seed);
+    return measureFault(scenario, run.blows, run.seed);
   });
   return { key, outcomes };
 }

@@ -1,8 +1,8 @@
 /** The run that cost a variant most, as a scenario file with the command that plays it. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { happenedText } from '../../experiment/faults/mishaps.ts';
-import { timelineOf } from '../../experiment/runner/episode.ts';
+import { happenedText } from '../../experiment/faults/injections.ts';
+import { timelineOf } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { counterexampleText, slug } from '../../input/load/counterexampleFile.ts';
 import { count, list } from '../../util/text/numbers.ts';

@@ -8,7 +8,7 @@ export const WRITE_MS = 100;
 /** The least and the greatest. */
 export type Range = readonly [number, number];
 
-export interface Fate {
+export interface SurvivalSummary {
   readonly runs: number;
   /** In so many of them a replica became the master. */
   readonly replaced: number;
@@ -45,7 +45,7 @@ export function isSurvivedIn(outcome: Outcome): boolean {
 }
 
 /** @param canReplace whether Sentinels that are left can agree: a failover is then no news of the time after the loss */
-export function fateOf(outcomes: readonly Outcome[], canReplace: boolean): Fate {
+export function fateOf(outcomes: readonly Outcome[], canReplace: boolean): SurvivalSummary {
   const failovers = outcomes.flatMap((each) =>
     each.failover === null || (isStopped(each) && !canReplace) ? [] : [each.failover],
   );
@@ -64,6 +64,6 @@ export function fateOf(outcomes: readonly Outcome[], canReplace: boolean): Fate 
 }
 
 /** {@link isSurvivedIn} every run. */
-export function isSurvived({ stopped, stuck, emptied, inVain }: Fate): boolean {
+export function isSurvived({ stopped, stuck, emptied, inVain }: SurvivalSummary): boolean {
   return stopped + stuck + emptied + inVain === 0;
 }

@@ -1,12 +1,12 @@
 /** Losses that behave alike, as one line; what matters most comes first. */
-import { type Fate, isSurvived, type Range } from './fates.ts';
+import { isSurvived, type Range, type SurvivalSummary } from './fates.ts';
 import type { Ground, Loss } from './losses.ts';
 import { namesOf } from './names.ts';
 
 /** A loss that was played. */
 export interface Played {
   readonly loss: Loss;
-  readonly fate: Fate;
+  readonly fate: SurvivalSummary;
   readonly isMasterLost: boolean;
   /** Why nobody can write; null where writes go on. */
   readonly why: string | null;
@@ -19,7 +19,7 @@ export interface Line {
   readonly isMasterLost: boolean;
   readonly why: string | null;
   /** Over all losses of the line but those that only add to one that is not survived alone. */
-  readonly fate: Fate;
+  readonly fate: SurvivalSummary;
   readonly losses: readonly Loss[];
 }
 
@@ -41,7 +41,7 @@ function joined(ranges: readonly (Range | null)[]): Range | null {
   return [Math.min(...known.map(([from]) => from)), Math.max(...known.map(([, to]) => to))];
 }
 
-function total(fates: readonly Fate[]): Fate {
+function total(fates: readonly SurvivalSummary[]): SurvivalSummary {
   const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'inVain') =>
     fates.reduce((all, fate) => all + fate[figure], 0);
   return {

@@ -2,8 +2,8 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { onlyWith } from '../../domain/deployment/nodeChanges.ts';
+import { type FaultInjection, injectionsOf } from '../../experiment/faults/injections.ts';
 import { type Machine, machinesOf, placed } from '../../experiment/faults/machines.ts';
-import { type Blow, blowsOf } from '../../experiment/faults/mishaps.ts';
 import { type Group, groupsOf } from '../../simulation/run/groups.ts';
 
 export type PartKind = 'process' | 'machine' | 'link' | 'site';
@@ -128,14 +128,14 @@ const MISHAPS = {
 export const LOST_FOR_MS = 86_400_000;
 
 /** All that is lost is lost at once, and comes back at once. Nodes are named in the order of the deployment, whatever their machine. */
-export function blowOf({ parts, form }: Loss, deployment: Deployment): Blow {
+export function blowOf({ parts, form }: Loss, deployment: Deployment): FaultInjection {
   const { redis, sentinels } = deployment;
   const names = [...redis, ...sentinels].map(({ name }) => name);
   const inOrder = (nodes: Machine) => names.filter((name) => nodes.includes(name));
   const place = ([first = '']: Machine) => names.indexOf(first);
   const blows = parts.flatMap(({ kind, ends }) => {
     const victim = ends.map(inOrder).sort((one, other) => place(one) - place(other));
-    return blowsOf({ mishap: MISHAPS[kind][form] }, victim, LOST_FOR_MS, deployment);
+    return injectionsOf({ mishap: MISHAPS[kind][form] }, victim, LOST_FOR_MS, deployment);
   });
   return {
     begin: blows.flatMap(({ begin }) => begin),

@@ -2,9 +2,9 @@
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { APPLICATION, type Blow } from '../../experiment/faults/mishaps.ts';
+import { APPLICATION, type FaultInjection } from '../../experiment/faults/injections.ts';
 import { clusterText, readOnce } from '../../experiment/pool/clusterText.ts';
-import { playBlows } from '../../experiment/runner/episode.ts';
+import { measureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { failoverTest } from '../../simulation/run/failoverTest.ts';
 import { isSurvivedIn, WRITE_MS } from './fates.ts';
@@ -16,7 +16,7 @@ const DATA_BYTES = 100_000_000;
 export interface Task {
   /** A scenario, as {@link sceneText} writes it. */
   readonly cluster: string;
-  readonly blow: Blow;
+  readonly blow: FaultInjection;
   readonly seed: number;
   readonly runs: number;
   /** The first run that is not survived is the last one. */
@@ -54,6 +54,6 @@ export const playing =
     const scenario = readOnce<Scenario>(cluster);
     const outcomes: Outcome[] = [];
     while (outcomes.length < runs && !(isHasty && outcomes.some((each) => !isSurvivedIn(each))))
-      outcomes.push(playBlows(scenario, [blow], seed + outcomes.length));
+      outcomes.push(measureFault(scenario, [blow], seed + outcomes.length));
     return outcomes;
   };

@@ -5,7 +5,7 @@ import { firstMaster, groupsOf } from '../../simulation/run/groups.ts';
 import { count, inWords, list } from '../../util/text/numbers.ts';
 import type { Loss } from './losses.ts';
 
-export interface Remains {
+export interface Survivors {
   readonly isMasterLost: boolean;
   /** Whether Sentinels that are left, and reach each other, are enough for a failover. */
   readonly canReplace: boolean;
@@ -13,7 +13,7 @@ export interface Remains {
   readonly why: string | null;
 }
 
-export function remainsOf({ parts }: Loss, deployment: Deployment): Remains {
+export function remainsOf({ parts }: Loss, deployment: Deployment): Survivors {
   const [group] = groupsOf(deployment);
   const master = firstMaster(deployment);
   const gone = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));

@@ -3,7 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { timelineOf } from '../../experiment/runner/episode.ts';
+import { timelineOf } from '../../experiment/runner/measureFault.ts';
 import { enterAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
-import { type Fate, fateOf, isSurvivedIn } from './fates.ts';
+import { fateOf, isSurvivedIn, type SurvivalSummary } from './fates.ts';
 import type { Played } from './lines.ts';
 import { blowOf, type Ground, type Loss } from './losses.ts';
 import { sceneOf, sceneText, type Task } from './playing.ts';
@@ -29,7 +29,7 @@ type Memory = Map<string, readonly Outcome[]>;
 
 /** A master that is alive and replaced all the same is still there for whoever asks the Sentinel beside it. */
 function whyOf(
-  { stopped, inVain, replaced }: Fate,
+  { stopped, inVain, replaced }: SurvivalSummary,
   isMasterLost: boolean,
   why: string | null,
 ): string | null {

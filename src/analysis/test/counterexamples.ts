@@ -1,7 +1,7 @@
 /** Counterexamples on disk: scenario files, with the commands that play them again. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readingWords } from '../../domain/deployment/reading.ts';
+import { readingWords } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { counterexampleText, type Origin, slug } from '../../input/load/counterexampleFile.ts';
 import { quoted } from '../../util/text/shellCommand.ts';

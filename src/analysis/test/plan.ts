@@ -3,7 +3,7 @@
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { FaultKind } from '../../experiment/arbitraries/kinds.ts';
-import type { LawVerdict } from '../../experiment/requirements/lawVerdict.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
 import { QUESTIONS } from './questions.ts';
 
@@ -45,7 +45,7 @@ export type JudgeLaws = (
   seed: number,
   names: readonly string[],
 ) => {
-  readonly verdicts: readonly LawVerdict[];
+  readonly verdicts: readonly PropertyVerdict[];
   readonly document: RunDocument;
   readonly simulatedMs: number;
 };

@@ -4,7 +4,7 @@ import type { FinalView, RunDocument } from '../../domain/document/runDocument.t
 import { lostWritesOf } from '../../domain/metrics/figures.ts';
 import { twoMastersMs } from '../../domain/metrics/twoMasters.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import type { LawVerdict } from '../../experiment/requirements/lawVerdict.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 import { mastersOf } from '../../simulation/run/groups.ts';
 import { count, list, span } from '../../util/text/numbers.ts';
 
@@ -24,10 +24,10 @@ export interface Question {
   readonly promise: string;
   /** It can be broken; otherwise there is only a figure. */
   readonly isPromise: boolean;
-  judge(told: Told): LawVerdict;
+  judge(told: Told): PropertyVerdict;
 }
 
-const NOT_ASKED: LawVerdict = { violation: null, witnessed: false };
+const NOT_ASKED: PropertyVerdict = { violation: null, witnessed: false };
 
 function overAt({ timeline, durationUs }: Scenario): number {
   const started = new Set(timeline.flatMap(({ verb }) => (verb.do === 'start' ? verb.target : [])));
@@ -66,7 +66,7 @@ function isMasterHit({ deployment, timeline }: Scenario): boolean {
   return hit.flatMap((name) => deployment.boxes.get(name) ?? [name]).some((name) => masters.includes(name));
 }
 
-function takesOver(all: Told): LawVerdict {
+function takesOver(all: Told): PropertyVerdict {
   const { run, gaps } = all;
   const [longest] = gaps;
   if (longest === undefined) return NOT_ASKED;
@@ -77,7 +77,7 @@ function takesOver(all: Told): LawVerdict {
   return { violation, witnessed: true, value: longest[1] - longest[0] };
 }
 
-function writesGoOn(all: Told): LawVerdict {
+function writesGoOn(all: Told): PropertyVerdict {
   if (all.run.clients.length === 0 || all.overAt === 0) return NOT_ASKED;
   const gap = blocked(all);
   if (gap === null) return { violation: null, witnessed: true };
@@ -88,7 +88,7 @@ function writesGoOn(all: Told): LawVerdict {
   return { violation: `writes stop: ${answers}${untilText(gap, all)}`, witnessed: true };
 }
 
-function lostWrites({ run }: Told): LawVerdict {
+function lostWrites({ run }: Told): PropertyVerdict {
   const value = lostWritesOf(run.clients);
   return value === null ? NOT_ASKED : { violation: null, witnessed: true, value };
 }
@@ -119,7 +119,7 @@ const RETURNS: ReadonlySet<string> = new Set([
   '+switch-master',
 ]);
 
-function comesBack(all: Told): LawVerdict {
+function comesBack(all: Told): PropertyVerdict {
   const { run, overAt: endMs } = all;
   if (endMs >= run.durationMs) return NOT_ASKED;
   const broken = brokenState(all);
@@ -162,7 +162,7 @@ export const QUESTIONS: readonly Question[] = [
 ];
 
 /** Answers these questions, in their order, from a run of this scenario. */
-export function answers(run: RunDocument, scenario: Scenario, names: readonly string[]): LawVerdict[] {
+export function answers(run: RunDocument, scenario: Scenario, names: readonly string[]): PropertyVerdict[] {
   const all = told(run, scenario);
   return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ judge }) => judge(all));
 }

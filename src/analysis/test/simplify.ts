@@ -1,7 +1,7 @@
 /** Makes a timeline plainer than shrinking left it: fewer entries, whole seconds. */
 
 import { actOf, isRepair } from '../../domain/document/actions/actions.ts';
-import type { TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
+import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 /** Whole seconds near a time: the lower one first, unless that would leave a fault no time at all. */
@@ -12,7 +12,7 @@ function rounded(us: number, upFirst = false): number[] {
 }
 
 /** The same entry with its span in whole seconds. */
-function withRoundSpan(verb: Verb): Verb[] {
+function withRoundSpan(verb: Action): Action[] {
   if (!('forUs' in verb) || verb.forUs === null) return [];
   return rounded(verb.forUs)
     .filter((forUs) => forUs > 0)

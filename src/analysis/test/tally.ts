@@ -1,7 +1,7 @@
 /** Adds up what runs say about laws. The sums do not depend on the order in which the runs come in. */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
-import type { LawVerdict } from '../../experiment/requirements/lawVerdict.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 
 export interface RunOutcome {
   /** The number of the run, from 0. */
@@ -9,7 +9,7 @@ export interface RunOutcome {
   /** Entries of its timeline. */
   readonly faults: number;
   /** One a law, in the order of the laws. */
-  readonly verdicts: readonly LawVerdict[];
+  readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
 }
 
@@ -114,7 +114,7 @@ export class Tallies {
   }
 }
 
-function added(tally: LawTally, { index, faults }: RunOutcome, verdict: LawVerdict): LawTally {
+function added(tally: LawTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): LawTally {
   const { violation, witnessed, observed } = verdict;
   const broken = violation === null ? null : { index, faults, violation };
   return {
@@ -126,7 +126,7 @@ function added(tally: LawTally, { index, faults }: RunOutcome, verdict: LawVerdi
   };
 }
 
-function tightestOf(index: number, { bound, tightest }: NonNullable<LawVerdict['observed']>): Tightest {
+function tightestOf(index: number, { bound, tightest }: NonNullable<PropertyVerdict['observed']>): Tightest {
   return { index, boundMs: bound, observedMs: tightest, roomMs: Math.abs(bound - tightest) };
 }
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printed.ts';
-import type { LawVerdict } from '../../experiment/requirements/lawVerdict.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 import { judgeRequirement } from '../../experiment/requirements/requirements.ts';
 import { drawing, drawn, patient, runsOf } from './draw.ts';
 import type { JudgeLaws, SearchPlan } from './plan.ts';
@@ -52,7 +52,7 @@ function judge(plan: SearchPlan, judgeLaws: JudgeLaws, { prepared, seed }: Arbit
 }
 
 interface Judged {
-  readonly verdicts: readonly LawVerdict[];
+  readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
 }
 

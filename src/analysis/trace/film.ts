@@ -3,8 +3,8 @@
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
-import { Play } from '../../simulation/run/play.ts';
 import { processOf } from '../../simulation/run/roles.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
 import { ExchangeLog } from './exchanges.ts';
 import { type MessageTable, messageTable } from './messageTable.ts';
@@ -26,7 +26,7 @@ export interface Opinion {
   readonly silences: (readonly [number, number])[];
 }
 
-export interface Film {
+export interface Trace {
   readonly document: RunDocument;
   readonly servers: Readonly<Record<string, Track<ServerShot>>>;
   /** Sentinel → master → what it believes of it; null: it is down. */
@@ -59,8 +59,8 @@ function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** Plays a run as `simulate` does, and takes it down. */
-export function filmOf(prepared: PreparedRun, seed: number): Film {
-  const play = new Play(prepared, seed);
+export function filmOf(prepared: PreparedRun, seed: number): Trace {
+  const play = new Simulation(prepared, seed);
   const camera = new Camera(play);
   const log = new ExchangeLog(play.zeroUs - LEAD_MS * 1000);
   play.cluster.world.traffic = log;
@@ -89,7 +89,7 @@ export function filmOf(prepared: PreparedRun, seed: number): Film {
 }
 
 class Camera {
-  readonly #play: Play;
+  readonly #play: Simulation;
   readonly #servers: Record<string, Track<ServerShot>> = {};
   readonly #sentinels: Record<string, Record<string, Opinion>> = {};
   readonly #clients: Record<string, Track<ClientShot>> = {};
@@ -97,7 +97,7 @@ class Camera {
   readonly #silences = new Map<Opinion, number>();
   readonly #serverOf: ReturnType<typeof notedIn>;
 
-  constructor(play: Play) {
+  constructor(play: Simulation) {
     this.#play = play;
     this.#serverOf = notedIn(play.cluster);
     const { deployment, clients } = play.cluster.scenario;
@@ -134,7 +134,7 @@ class Camera {
     else this.#silences.set(opinion, since);
   }
 
-  end(): Pick<Film, 'servers' | 'sentinels' | 'clients'> {
+  end(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
     const t = toMs(this.#play.nowUs);
     for (const opinions of Object.values(this.#sentinels))
       for (const opinion of Object.values(opinions)) this.#listen(opinion, null, t);

@@ -2,7 +2,7 @@
 import type { Message } from '../../../models/commands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { namingOf } from '../../simulation/run/lazyDocument.ts';
-import { Play } from '../../simulation/run/play.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import { moment, span } from '../../util/text/numbers.ts';
 import { toMs } from '../../util/time.ts';
 import { type Exchange, ExchangeLog } from './exchanges.ts';
@@ -12,7 +12,7 @@ import { messageText } from './messageKinds.ts';
 const ADDRESS_OR_ID = /\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{40})\b/g;
 
 export function* traceLines(prepared: PreparedRun, seed: number): Generator<string> {
-  const play = new Play(prepared, seed);
+  const play = new Simulation(prepared, seed);
   const log = new ExchangeLog(play.zeroUs - LEAD_MS * 1000);
   play.cluster.world.traffic = log;
   play.runTo();

@@ -2,6 +2,7 @@
 
 import { meaningOf } from '../document/actions/actions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../document/runDocument.ts';
+import { downtimeMs, totalOutageMs } from './outage.ts';
 import { faultOf, type PhaseName, phasesOf } from './phases.ts';
 import { twoMastersMs } from './twoMasters.ts';
 
@@ -59,9 +60,9 @@ export function figuresOf(run: RunDocument): Figures {
   const first = promotions[0];
   const measured = first === undefined ? null : phasesOf(first, events, actions);
   const phase = (name: PhaseName) => measured?.phases.find((each) => each.name === name)?.ms ?? null;
-  const spans = clients.map(({ gaps }) => gaps.reduce((sum, [from, to]) => sum + to - from, 0));
+  const spans = clients.map(({ gaps }) => totalOutageMs.wholeGap(gaps));
   return {
-    downtime: clients.length === 0 ? null : longestGapMs(clients),
+    downtime: clients.length === 0 ? null : downtimeMs(clients),
     withoutWrites: clients.length === 0 ? null : Math.max(...spans),
     switch: measured?.switchAt == null ? null : measured.switchAt - measured.startAt,
     detect: phase('detect'),
@@ -86,10 +87,6 @@ export function needlessOf(run: Pick<RunDocument, 'failovers' | 'actions'>): num
 /** Attempts that promoted a replica. */
 export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): RunFailover[] {
   return failovers.filter(({ promotedAt }) => promotedAt !== null);
-}
-
-export function longestGapMs(clients: readonly Pick<RunClient, 'gaps'>[]): number {
-  return Math.max(0, ...clients.flatMap(({ gaps }) => gaps.map(([from, to]) => to - from)));
 }
 
 /** Null when the losses of no client could be counted. */

@@ -39,7 +39,7 @@ export function plainOptions(options: CliOptions): string[] {
   ];
 }
 
-export function orderOf({ words, input, patienceUs }: Typed): CliOrder {
+export function orderOf({ words, input, patienceUs }: CliInvocation): CliOrder {
   const parsed = parseCli(words, undefined);
   if (!('options' in parsed)) throw new Error(`no options of redis-cli: ${words.join(' ')}`);
   const { host, port, user, password, database, repeat, intervalUs } = parsed.options;
@@ -51,7 +51,7 @@ export function orderOf({ words, input, patienceUs }: Typed): CliOrder {
 }
 
 /** redis-cli as somebody types it: its words, what it reads, and after how long it is interrupted. */
-export interface Typed {
+export interface CliInvocation {
   readonly words: readonly string[];
   readonly input: string;
   readonly patienceUs: number;

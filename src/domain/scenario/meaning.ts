@@ -1,5 +1,5 @@
 /** What a verb means to those who look at the cluster: whether it is a fault, what ends it, and what people call it. */
-import type { VerbName } from './written.ts';
+import type { ActionName } from './actionSyntax.ts';
 
 interface Words {
   /** Of a verb that may mean this or that: the last of its arguments, in a run document, before a duration, when it means this. */
@@ -17,7 +17,7 @@ interface Words {
 interface Fault extends Words {
   readonly effect: 'fault';
   /** The verb that ends it; null: it is over at once. */
-  readonly endedBy: VerbName | null;
+  readonly endedBy: ActionName | null;
   /** What the node was until then. */
   readonly meanwhile: string;
 }

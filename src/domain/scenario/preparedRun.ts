@@ -1,4 +1,4 @@
-import type { Reading } from '../deployment/reading.ts';
+import type { LoadOptions } from '../deployment/loadOptions.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface PreparedRun {
@@ -7,5 +7,10 @@ export interface PreparedRun {
   readonly isDeployment: boolean;
   readonly path: string;
   /** What was said beside the path. */
-  readonly reading?: Reading;
+  readonly reading?: LoadOptions;
+}
+
+/** A scenario that was built in code, ready to run. */
+export function preparedFrom(scenario: Scenario): PreparedRun {
+  return { scenario, isDeployment: false, path: '' };
 }

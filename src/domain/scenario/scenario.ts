@@ -3,12 +3,12 @@ import type { Shares } from '../../../models/client/libraries/application.ts';
 import type { Task } from '../../../models/client/tasks.ts';
 import type { Range } from '../../../models/random.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import type { Action } from './actionSyntax.ts';
 import type { NetworkPlan } from './conditions.ts';
-import type { Verb } from './written.ts';
 
 export type { LinkConditions, NetworkOverride, NetworkPlan } from './conditions.ts';
 export type { Role, Target } from './targets.ts';
-export type { Verb };
+export type { Action };
 
 export interface ClientPlan {
   readonly name: string;
@@ -52,11 +52,11 @@ export interface LibraryPlan {
 
 export interface TimelineEntry {
   readonly atUs: number;
-  readonly verb: Verb;
+  readonly verb: Action;
 }
 
 /** How long a verb lasts that ends by itself. */
-export function forUsOf(verb: Verb): number | null {
+export function forUsOf(verb: Action): number | null {
   return 'forUs' in verb ? verb.forUs : null;
 }
 

@@ -1,6 +1,7 @@
 /** The shape of a scenario file. The JSON schema for editors is made from it, and files are checked against it. */
 import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
+import { actionSchemas } from './actionSyntax.ts';
 import {
   busy,
   conditions,
@@ -12,7 +13,6 @@ import {
   name,
   signedDuration,
 } from './shapes.ts';
-import { verbSchemas } from './written.ts';
 
 const override = lazy(() => z.strictObject({ between: groups, ...conditions }));
 
@@ -266,7 +266,7 @@ const anyOf = <T extends z.ZodType>(schemas: Readonly<Record<string, T>>) =>
 export const scenarioSchema = lazy(() =>
   z.strictObject({
     ...head(),
-    timeline: z.array(anyOf<z.ZodType>(verbSchemas())).nullish(),
+    timeline: z.array(anyOf<z.ZodType>(actionSchemas())).nullish(),
     expect: z.array(anyOf<z.ZodType>(expectationSchemas())).nullish(),
   }),
 );

@@ -4,13 +4,20 @@ import { addError } from '../../util/parsing/problems.ts';
 import { check } from '../../util/parsing/validate.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
+import {
+  ACTION_NAMES,
+  type ActionName,
+  actionSchemas,
+  actionValue,
+  isActionName,
+  readAction,
+} from './actionSyntax.ts';
 import { durationUs } from './conditions.ts';
 import { forUsOf, type TimelineEntry } from './scenario.ts';
 import type { Names } from './targets.ts';
-import { isVerb, readVerb, VERB_NAMES, type VerbName, verbSchemas, verbValue } from './written.ts';
 
 /** The entry's verb; reports an entry with none, with several, or with an unknown one. */
-function verbOf(entry: YamlNode, names: Names): VerbName | null {
+function verbOf(entry: YamlNode, names: Names): ActionName | null {
   if (entry.kind !== 'mapping') {
     addError(names.problems, entry.at, 'a timeline entry is a mapping', {
       found: entry.kind === 'scalar' ? entry.text : 'a list',
@@ -19,10 +26,10 @@ function verbOf(entry: YamlNode, names: Names): VerbName | null {
     return null;
   }
   const keys = [...entry.entries.keys()].filter((key) => key !== 'at' && key !== 'for');
-  const verbs = keys.filter(isVerb);
+  const verbs = keys.filter(isActionName);
   if (verbs.length === 1) return verbs[0]!;
   const [unknown] = keys;
-  const expected = `one of ${VERB_NAMES.join(', ')}`;
+  const expected = `one of ${ACTION_NAMES.join(', ')}`;
   if (verbs.length > 1) {
     addError(names.problems, entry.at, `several verbs in one entry: ${verbs.join(', ')}`, {
       expected: 'one verb an entry',
@@ -34,7 +41,7 @@ function verbOf(entry: YamlNode, names: Names): VerbName | null {
     addError(names.problems, entry.entries.get(unknown)!.keyAt, `unknown verb ${unknown}`, {
       found: unknown,
       expected,
-      hint: suggestion(unknown, VERB_NAMES),
+      hint: suggestion(unknown, ACTION_NAMES),
     });
   }
   return null;
@@ -42,8 +49,8 @@ function verbOf(entry: YamlNode, names: Names): VerbName | null {
 
 function readEntry(entry: YamlNode, names: Names): TimelineEntry | null {
   const verb = verbOf(entry, names);
-  if (verb === null || check(verbSchemas()[verb], entry, names.problems) === null) return null;
-  return { atUs: durationUs(child(entry, 'at')) ?? 0, verb: readVerb(verb, entry, names) };
+  if (verb === null || check(actionSchemas()[verb], entry, names.problems) === null) return null;
+  return { atUs: durationUs(child(entry, 'at')) ?? 0, verb: readAction(verb, entry, names) };
 }
 
 /** The timeline in order of time; entries of one time stay in file order. */
@@ -61,7 +68,7 @@ export function entryValue({ atUs, verb }: TimelineEntry): Record<string, unknow
   const forUs = forUsOf(verb);
   return {
     at: durationText(atUs),
-    [verb.do]: verbValue(verb),
+    [verb.do]: actionValue(verb),
     ...(forUs === null ? {} : { for: durationText(forUs) }),
   };
 }

@@ -1,10 +1,10 @@
 /** From the numbers of a fault to entries of a timeline. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { LinkConditions, Role, Target, TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
-import { isVerb, plainVerb } from '../../domain/scenario/written.ts';
+import { isActionName, plainAction } from '../../domain/scenario/actionSyntax.ts';
+import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
-import { at, entry, MS_US, type Places, placesOf } from './building.ts';
 import { SECOND_MS } from '../../util/time.ts';
+import { at, entry, MS_US, type Places, placesOf } from './building.ts';
 import { buildCommand } from './commands.ts';
 import type { Draft } from './drafts.ts';
 import type { FaultKind } from './kinds.ts';
@@ -62,7 +62,7 @@ export function build(kind: FaultKind, draft: Draft, deployment: Deployment): Ti
   const forUs = draft.forMs * MS_US;
   const node = nodeOf(places, draft);
   const groups: readonly [Target, Target] = [at(places.places, draft.node), at(places.places, draft.other)];
-  const one = (verb: Verb) => [entry(draft.atMs, verb)];
+  const one = (verb: Action) => [entry(draft.atMs, verb)];
   switch (kind) {
     case 'kill-master':
       return downAndUp('kill', [firstMaster(deployment)], draft, places);
@@ -86,8 +86,8 @@ export function build(kind: FaultKind, draft: Draft, deployment: Deployment): Ti
     case 'restore':
       return restored(at(places.servers, draft.node), draft);
     default:
-      return isVerb(kind)
-        ? one(plainVerb(kind, { processes: node, machines: groups[0], pairs: groups }, forUs))
+      return isActionName(kind)
+        ? one(plainAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs))
         : buildCommand(kind, draft, deployment, places);
   }
 }

@@ -1,6 +1,6 @@
 /** What faults are built of. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { Target, TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
+import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 
 export const MS_US = 1000;
 
@@ -22,7 +22,7 @@ export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
   return { servers, sentinels: watchers, nodes, boxes, places };
 }
 
-export function entry(atMs: number, verb: Verb): TimelineEntry {
+export function entry(atMs: number, verb: Action): TimelineEntry {
   return { atUs: atMs * MS_US, verb };
 }
 

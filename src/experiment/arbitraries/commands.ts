@@ -2,8 +2,8 @@
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { at, entry, type Places } from './building.ts';
 import { SECOND_MS } from '../../util/time.ts';
+import { at, entry, type Places } from './building.ts';
 import type { Draft } from './drafts.ts';
 import type { FaultKind } from './kinds.ts';
 

@@ -2,7 +2,7 @@
 
 import { actOf, endsProcess } from '../../domain/document/actions/actions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
-import type { TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
+import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entry, MS_US } from './building.ts';
 
 /** A graceful stop that is refused ends with the grace period, later than its own start came. */
@@ -17,7 +17,7 @@ function downed({ verb }: TimelineEntry): readonly string[] {
   return 'target' in verb && (ends || endsProcess(actOf(verb))) ? verb.target : [];
 }
 
-function isSlow({ do: does }: Verb): boolean {
+function isSlow({ do: does }: Action): boolean {
   return does === 'stop' || does === 'command';
 }
 

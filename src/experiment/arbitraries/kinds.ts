@@ -1,5 +1,5 @@
 /** What random faults are made of. */
-import { VERB_NAMES, type VerbName } from '../../domain/scenario/written.ts';
+import { ACTION_NAMES, type ActionName } from '../../domain/scenario/actionSyntax.ts';
 
 /** What operators type: nothing of it happens by itself. */
 export const OPERATOR_KINDS = [
@@ -44,16 +44,16 @@ const KINDS = [
 ] as const;
 
 /** Verbs that hit somebody; the others have words of their own. */
-type VerbKind = Exclude<VerbName, Typed>;
+type VerbKind = Exclude<ActionName, Typed>;
 type Typed = 'command' | 'redis-cli';
-const TYPED: readonly VerbName[] = ['command', 'redis-cli'] satisfies Typed[];
+const TYPED: readonly ActionName[] = ['command', 'redis-cli'] satisfies Typed[];
 export type FaultKind = (typeof KINDS)[number] | VerbKind;
 
-const isVerbKind = (name: VerbName): name is VerbKind => !TYPED.includes(name);
+const isVerbKind = (name: ActionName): name is VerbKind => !TYPED.includes(name);
 
 /** The kinds of faults, from the plainest to the oddest: shrinking goes towards the first. Verbs that have no place in the list come last. */
 export const FAULT_KINDS: readonly FaultKind[] = [
-  ...new Set<FaultKind>([...KINDS, ...VERB_NAMES.filter(isVerbKind)]),
+  ...new Set<FaultKind>([...KINDS, ...ACTION_NAMES.filter(isVerbKind)]),
 ];
 
 const DEATHS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];

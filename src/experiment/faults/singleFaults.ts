@@ -4,12 +4,12 @@ import { applicationAt } from '../../domain/deployment/credentials.ts';
 import { type Deployment, greatest } from '../../domain/deployment/deployment.ts';
 import { nodesBeside } from '../../domain/deployment/whereabouts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { ClientPlan, Scenario, Target, TimelineEntry, Verb } from '../../domain/scenario/scenario.ts';
+import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ArbitraryRun } from '../arbitraries/printed.ts';
-
-type Fault = (forUs: number, round: number) => readonly Verb[];
+import { crash, type Fault, isolate, pause, plannedFailover, powerOff, shutdown } from './catalogue.ts';
+import { during } from './schedule.ts';
 
 /** Enough for an election after down-after-milliseconds, and for all replicas to follow. */
 const LONG_SEC = 20;
@@ -31,36 +31,20 @@ function machinesOf({ redis, sentinels, boxes, wiring }: Deployment): readonly T
   ];
 }
 
-function faultsOf(deployment: Deployment): readonly Fault[] {
+/** `round` counts how often the fault has come up before; planned failovers rotate through the Sentinels by it. */
+function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
   const { redis, sentinels, boxes } = deployment;
   const nodes = [...redis, ...sentinels].map(({ name }): Target => [name]);
+  const machines = machinesOf(deployment);
   const masters = sentinels[0]?.config.masters ?? [];
-  const ended = (verb: 'kill' | 'stop' | 'power-off', target: Target): Fault => {
-    const started = target.flatMap((name) => boxes.get(name) ?? [name]);
-    return () => [
-      { do: verb, target },
-      { do: 'start', target: started },
-    ];
-  };
+  const nodesOn = (machine: Target): Target => machine.flatMap((name) => boxes.get(name) ?? [name]);
   return [
-    ...nodes.map((target) => ended('kill', target)),
-    ...machinesOf(deployment).map((target) => ended('power-off', target)),
-    ...nodes.map(
-      (target): Fault =>
-        (forUs) => [{ do: 'pause', target, forUs }],
-    ),
-    ...machinesOf(deployment).map(
-      (target): Fault =>
-        (forUs) => [{ do: 'isolate', target, forUs }],
-    ),
-    ...nodes.map((target) => ended('stop', target)),
-    ...masters.map(
-      ({ name }): Fault =>
-        (_forUs, round) => {
-          const { name: asked } = sentinels[round % sentinels.length]!;
-          return [{ do: 'command', target: [asked], words: ['SENTINEL', 'FAILOVER', name] }];
-        },
-    ),
+    ...nodes.map(crash),
+    ...machines.map((machine) => powerOff(machine, nodesOn(machine))),
+    ...nodes.map(pause),
+    ...machines.map(isolate),
+    ...nodes.map(shutdown),
+    ...masters.map(({ name }) => plannedFailover([sentinels[round % sentinels.length]!.name], name)),
   ];
 }
 
@@ -107,16 +91,15 @@ export function singleFault(
 ): ArbitraryRun {
   const { scenario, path } = base;
   const { deployment } = scenario;
-  const faults = faultsOf(deployment);
-  const round = Math.floor(index / faults.length);
+  const faultCount = faultsOf(deployment).length;
+  const round = Math.floor(index / faultCount);
   const downAfterSec = Math.ceil(greatest(deployment, 'downAfterMs') / 1000);
   const retrySec = isPatient ? Math.ceil((2 * greatest(deployment, 'failoverTimeoutMs')) / 1000) : 0;
   const longSec = Math.min(LONGEST_SEC, 2 * downAfterSec + LONG_SEC + retrySec);
   const step = 1 + ((round >> 1) % SHORT_STEPS);
   const shortSec = Math.max(1, Math.round((2 * downAfterSec * step) / SHORT_STEPS));
   const forSec = round % 2 === 0 ? longSec : shortSec;
-  const verbs = faults[index % faults.length]!(forSec * SECOND_US, round);
-  const entries = verbs.map((verb, place): TimelineEntry => ({ atUs: place * forSec * SECOND_US, verb }));
+  const entries = during(faultsOf(deployment, round)[index % faultCount]!, 0, forSec * SECOND_US);
   const durationUs = (forSec + (isPatient ? PATIENT_QUIET_SEC : QUIET_SEC)) * SECOND_US;
   const faulty: Scenario = { ...scenario, timeline: entries, durationUs };
   return { prepared: { path, isDeployment: false, scenario: faulty }, seed };

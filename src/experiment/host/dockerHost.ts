@@ -7,15 +7,15 @@ import { bashFiles } from '../../input/docker/shell/bashFiles.ts';
 import { redisCli } from '../../simulation/console/redisCli.ts';
 import { currentMaster, namedBy, runningSentinels } from '../../simulation/run/roles.ts';
 import { ContainerShells } from './commands/containerShells.ts';
+import type { RunningContainer } from './containers/box.ts';
+import { DataFiles } from './containers/dataFiles.ts';
+import { EditedFiles } from './containers/editedFiles.ts';
+import { hostFiles, hostPathOf, LAYERS } from './containers/files.ts';
+import { Health, type Probe } from './containers/health.ts';
+import { mastersOf } from './containers/look.ts';
+import type { DockerRuntime } from './containers/site.ts';
 import { type Answer, type Call, type Command, printed } from './shell/call.ts';
 import { Shell } from './shell/shell.ts';
-import type { Box } from './site/box.ts';
-import { DataFiles } from './site/dataFiles.ts';
-import { EditedFiles } from './site/editedFiles.ts';
-import { hostFiles, hostPathOf, LAYERS } from './site/files.ts';
-import { Health, type Probe } from './site/health.ts';
-import { mastersOf } from './site/look.ts';
-import type { Site } from './site/site.ts';
 
 /** Something that was done to the cluster, or asked of it. */
 export interface Act {
@@ -36,7 +36,7 @@ const CALM_MS = 3_000;
 const WATCHED_MS = 60_000;
 
 /** The file that a Sentinel is started with, as far as its command tells; an entry point of the service leaves out the image's command. */
-function configPathOf({ service, image }: Box): string {
+function configPathOf({ service, image }: RunningContainer): string {
   const { entrypoint, command } = service;
   const usual = entrypoint == null ? image?.command : [];
   const words = [...(entrypoint?.words ?? image?.entrypoint ?? []), ...(command?.words ?? usual ?? [])];
@@ -52,12 +52,12 @@ function configPathOf({ service, image }: Box): string {
 export interface Kits {
   host(host: DockerHost): Readonly<Record<string, Command>>;
   /** `box`: null: one that runs beside the deployment, on `network`. */
-  inside(host: DockerHost, box: Box | null, network: string): Readonly<Record<string, Command>>;
+  inside(host: DockerHost, box: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
   probe(host: DockerHost): Probe;
 }
 
 export class DockerHost {
-  readonly site: Site;
+  readonly site: DockerRuntime;
   readonly folder: string;
   readonly files: ContainerFiles;
   readonly data: DataFiles;
@@ -72,7 +72,7 @@ export class DockerHost {
   rounds = 0;
 
   /** `read`: reads the deployment anew. */
-  constructor(site: Site, folder: string, kits: Kits, read: () => Deployment) {
+  constructor(site: DockerRuntime, folder: string, kits: Kits, read: () => Deployment) {
     this.site = site;
     this.folder = folder;
     this.files = hostFiles(folder);
@@ -107,7 +107,7 @@ export class DockerHost {
     });
   }
 
-  hostPath(box: Box, path: string): string {
+  hostPath(box: RunningContainer, path: string): string {
     return hostPathOf(box, posix.resolve('/', path), (volume) => this.site.volumeName(volume));
   }
 
@@ -125,7 +125,7 @@ export class DockerHost {
   }
 
   /** Containers go, and what they have written goes with them unless it is on a volume that stays. */
-  remove(boxes: readonly Box[]): void {
+  remove(boxes: readonly RunningContainer[]): void {
     this.site.stop(boxes, null);
     for (const box of boxes) {
       box.isRemoved = true;

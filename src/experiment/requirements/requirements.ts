@@ -3,13 +3,14 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
-import { failoverTimeMs, longestGapMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
+import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
+import { downtimeMs } from '../../domain/metrics/outage.ts';
 import { readExpectations } from '../../domain/scenario/expectations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
-import type { LawVerdict } from './lawVerdict.ts';
+import type { PropertyVerdict } from './propertyVerdict.ts';
 import { readSentence } from './requirementText.ts';
 
 export interface Requirement {
@@ -124,7 +125,7 @@ function clientsOf(run: RunDocument, client: string | null) {
 function measured(expectation: Expectation, run: RunDocument): number {
   switch (expectation.kind) {
     case 'downtime':
-      return longestGapMs(clientsOf(run, expectation.client));
+      return downtimeMs(clientsOf(run, expectation.client));
     case 'lostWrites':
       return lostWritesOf(clientsOf(run, expectation.client)) ?? 0;
     case 'failovers':
@@ -137,7 +138,7 @@ function measured(expectation: Expectation, run: RunDocument): number {
 }
 
 /** Judges one run, whose scenario expects exactly the requirements; `place` is this one's number among them. */
-export function judgeRequirement(requirement: Requirement, run: RunDocument, place: number): LawVerdict {
+export function judgeRequirement(requirement: Requirement, run: RunDocument, place: number): PropertyVerdict {
   const { expectation, percentile } = requirement;
   if (!isDecided(expectation, run)) return { violation: null, witnessed: false };
   const value = limitOf(expectation) === null ? {} : { value: measured(expectation, run) };

@@ -1,7 +1,6 @@
 /** Parts of a run that were not played: what the stretch before one costs goes on for as long as it lasts. */
+import type { Skip } from '../../domain/metrics/outage.ts';
 
-/** From and to, in milliseconds. */
-export type Span = readonly [number, number];
 /** What a span of the play costs. */
 export type Cost = (fromMs: number, toMs: number) => number;
 
@@ -12,11 +11,6 @@ interface Stretch {
   readonly byUs: number;
 }
 
-/** How much of the spans lies between two instants. */
-export function sharedMs(spans: readonly Span[], fromMs: number, toMs: number): number {
-  return spans.reduce((sum, [from, to]) => sum + Math.max(0, Math.min(to, toMs) - Math.max(from, fromMs)), 0);
-}
-
 export class Skipped {
   readonly #stretches: Stretch[] = [];
 
@@ -24,10 +18,8 @@ export class Skipped {
     this.#stretches.push(stretch);
   }
 
-  /** How long a span lasted, with what was skipped in it. */
-  lasted(fromMs: number, toMs: number): number {
-    const within = this.#stretches.filter(({ toUs }) => toUs / 1000 > fromMs && toUs / 1000 <= toMs);
-    return toMs - fromMs + within.reduce((sum, { byUs }) => sum + byUs / 1000, 0);
+  get skips(): Skip[] {
+    return this.#stretches.map(({ toUs, byUs }) => ({ atMs: toUs / 1000, durationMs: byUs / 1000 }));
   }
 
   /** What the whole run costs, of which so much was played. */

@@ -1,6 +1,6 @@
 /** `x-sentinelsim:` in a compose file, or `--set`: what its owner says where the files cannot be followed. */
 
-import type { Setting } from '../../domain/deployment/reading.ts';
+import type { Setting } from '../../domain/deployment/loadOptions.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';

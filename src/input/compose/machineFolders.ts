@@ -2,7 +2,7 @@
 import { basename, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import type { Hosts } from '../../domain/deployment/reading.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { readText } from '../../util/parsing/source.ts';
 import type { Mention } from '../conf/confHosts.ts';
 import { draftOf, type Found } from '../conf/onMachines.ts';

@@ -1,8 +1,8 @@
 /** A Docker Compose project, with what its owner says beside it → the nodes that run in its containers. */
 import { dirname, relative, resolve } from 'node:path';
 import { redisAt } from '../../domain/deployment/draft.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { hasOtherErrors } from '../../domain/deployment/mend.ts';
-import type { Reading } from '../../domain/deployment/reading.ts';
 import type { Place } from '../../domain/deployment/whereabouts.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import {
@@ -34,7 +34,7 @@ interface Written {
   readonly problems: Problems;
 }
 
-function written(path: string, { file = [], set = [] }: Reading, options: Options): Written {
+function written(path: string, { file = [], set = [] }: LoadOptions, options: Options): Written {
   const problems: Problems = [];
   const found = readProject([path, ...file], options, problems);
   if (found === null) throw inputError(problems);
@@ -53,7 +53,7 @@ function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean
 }
 
 /** Where Redis or its sentinels wait for a profile, it is asked for; if none has both, one that says why. */
-function withProfile(path: string, reading: Reading, first: ComposeDeployment): ComposeDeployment | null {
+function withProfile(path: string, reading: LoadOptions, first: ComposeDeployment): ComposeDeployment | null {
   const profiles = new Set(first.project.inactive.flatMap((service) => service.profiles));
   let unclear: ComposeDeployment | null = null;
   for (const profile of profiles) {
@@ -81,7 +81,11 @@ function watchesSomebody({ nodes }: ComposeDeployment): boolean {
 }
 
 /** Where Redis or its sentinels are in another file of the repository, both are taken. */
-function withNeighbour(path: string, reading: Reading, first: ComposeDeployment): ComposeDeployment | null {
+function withNeighbour(
+  path: string,
+  reading: LoadOptions,
+  first: ComposeDeployment,
+): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const neighbour of neighboursOf(file)) {
     const both = quietly(() => started(written(path, reading, { beside: [neighbour] })));
@@ -109,7 +113,7 @@ function quietly(read: () => ComposeDeployment): ComposeDeployment | null {
 /** A folder without a compose file, where each folder below has that of one machine; null: it is no such folder. */
 export function readMachineFolders(
   folder: string,
-  reading: Reading,
+  reading: LoadOptions,
   isThorough: boolean,
 ): ComposeDeployment | null {
   const read = (file: string) => started(written(file, reading, {}), isThorough);
@@ -124,7 +128,7 @@ export function readMachineFolders(
 /** The compose file of one machine, with those of the others in the folders beside it; null: there are no others. */
 export function readMachinesBeside(
   path: string,
-  reading: Reading,
+  reading: LoadOptions,
   isThorough: boolean,
 ): ComposeDeployment | null {
   const folder = pathKind(path) === 'folder' ? path : dirname(path);
@@ -148,14 +152,14 @@ export function projectsBelow(folder: string): readonly string[] {
 }
 
 /** A folder without a compose file, where one folder below has the servers and another the Sentinels; null: it has no such two. */
-export function readFoldersBelow(folder: string, reading: Reading): ComposeDeployment | null {
+export function readFoldersBelow(folder: string, reading: LoadOptions): ComposeDeployment | null {
   const [file] = projectsBelow(folder);
   const first = file === undefined ? null : quietly(() => started(written(file, reading, {})));
   return first === null || isComplete(first) ? null : withNeighbour(file!, reading, first);
 }
 
 /** `isThorough`: for whoever wants to know all that is wrong. Then errors do not end it, and containers start several times. */
-export function readCompose(path: string, reading: Reading, isThorough = false): ComposeDeployment {
+export function readCompose(path: string, reading: LoadOptions, isThorough = false): ComposeDeployment {
   const first = started(written(path, reading, { isTolerant: isThorough }), isThorough);
   if (isComplete(first)) return first;
   // What does not start is missing here, and not elsewhere.

@@ -4,7 +4,7 @@ import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
 import { type FileView, readLines } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import type { Hosts } from '../../domain/deployment/reading.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { type Problems, startOf } from '../../util/parsing/problems.ts';

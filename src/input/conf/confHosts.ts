@@ -2,7 +2,7 @@
 
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../models/network/address.ts';
-import type { Hosts } from '../../domain/deployment/reading.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, type Problems, startOf } from '../../util/parsing/problems.ts';

@@ -3,7 +3,7 @@ import { isLoopback } from '../../../models/network/address.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { FLAT, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import type { Hosts } from '../../domain/deployment/reading.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { type ConfMachine, type ConfNode, type Mention, placeNodes } from './confHosts.ts';
 

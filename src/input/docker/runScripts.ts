@@ -1,5 +1,7 @@
 /** Starts the containers whose command leads to a script in a thread of their own, with a limit. */
+
 import { existsSync } from 'node:fs';
+import { distFile } from '../../util/distFile.ts';
 import { textsInForce } from '../../util/parsing/source.ts';
 import { type Container, failed, type Start } from './container.ts';
 import type { Answer, Work } from './shell/thread.ts';
@@ -13,14 +15,11 @@ const IDLE_LOOKS = 4;
 const SILENT_LOOKS = 30;
 const IDLE_MS = 5;
 const MEMORY_MB = 256;
-/** The bundled thread, seen from the bundle, from compiled modules and from the sources. */
-const PLACES = ['./shell.js', '../../shell.js', '../../dist/shell.js'];
 
 function threadFile(): URL {
-  const places = PLACES.map((place) => new URL(place, import.meta.url));
-  const found = places.find((place) => existsSync(place));
-  if (found === undefined) throw new Error('shell.js is missing: npm run build makes it');
-  return found;
+  const file = distFile('shell.js');
+  if (!existsSync(file)) throw new Error('shell.js is missing: npm run build makes it');
+  return file;
 }
 
 /** How much the thread has worked: this one only waits for it. */

@@ -1,5 +1,5 @@
 /** Commands that Sentinels send under a name that a server does not know them by (R-NAME-2). */
-import { commandNames, commandOf } from '../../../models/redis/renaming.ts';
+import { commandNames, commandOf } from '../../../models/renaming.ts';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import { list } from '../../util/text/numbers.ts';
 import type { Hit } from './rule.ts';

@@ -6,7 +6,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { askedMachines, isSpread } from '../compose/reading/swarm.ts';
 import type { Origin } from '../compose/readNodes.ts';
 import { mountOf } from '../docker/files.ts';
-import { lineOf, type Site } from './site.ts';
+import { type LintContext, lineOf } from './site.ts';
 
 export interface DataFolder {
   /** A named volume, or a folder of the machine, with the way in it; null: gone with the container. */
@@ -37,7 +37,7 @@ export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
 }
 
 /** Of configuration files alone only an absolute path tells where the data are: on the machine of the server. */
-export function dataFolderIn({ draft, compose }: Site, server: RedisDraft): DataFolder {
+export function dataFolderIn({ draft, compose }: LintContext, server: RedisDraft): DataFolder {
   const { name, config } = server.node;
   const origin = compose?.origins.get(name);
   if (origin !== undefined) return dataFolderOf(origin, server);

@@ -7,7 +7,7 @@ import { child, entriesOf, itemsOf } from '../../util/parsing/yamlTree.ts';
 import type { Fault, Played } from './fault.ts';
 import { ownNotation } from './notation.ts';
 import type { Edit, Rule, Severity } from './rule.ts';
-import type { Site } from './site.ts';
+import type { LintContext } from './site.ts';
 
 export interface Finding {
   readonly rule: Rule;
@@ -29,7 +29,7 @@ export interface Allowed {
 }
 
 /** `x-sentinelsim: { allow: [rule] }`, or `{ allow: { rule: reason } }`. */
-export function allowedIn({ compose }: Site): readonly Allowed[] {
+export function allowedIn({ compose }: LintContext): readonly Allowed[] {
   const node = child(compose?.project.extension ?? undefined, 'allow');
   return node?.kind === 'mapping'
     ? entriesOf(node).map(([id, { keyAt }]) => ({ id, at: keyAt }))
@@ -56,7 +56,7 @@ export interface Found {
 }
 
 /** In the order of the rules. */
-export function find(site: Site, rules: readonly Rule[]): Found {
+export function find(site: LintContext, rules: readonly Rule[]): Found {
   const allowed = new Set(allowedIn(site).map(({ id }) => id));
   const files = new Map<string, readonly string[]>();
   const servers = site.draft.redis.map(({ node }) => node.server);

@@ -7,7 +7,7 @@ import { codeIn } from './code.ts';
 import type { Fault } from './fault.ts';
 import type { PlayedHit } from './rule.ts';
 import { toldTo } from './services.ts';
-import { nameOf, type Site } from './site.ts';
+import { type LintContext, nameOf } from './site.ts';
 
 /** The names of options, without the groups that they are in. */
 function namesOf(options: object): readonly string[] {
@@ -30,14 +30,14 @@ function isTold(folder: string, library: string): boolean {
 }
 
 /** Who is given the address of a server follows nobody, whatever it sets. */
-function isPinned(site: Site, service: string): boolean {
+function isPinned(site: LintContext, service: string): boolean {
   const servers = site.draft.redis.map(nameOf);
   return toldTo(site).some(
     (each) => each.service.name === service && each.nodes.some((name) => servers.includes(name)),
   );
 }
 
-export function patientClients(site: Site): readonly PlayedHit[] {
+export function patientClients(site: LintContext): readonly PlayedHit[] {
   if (site.compose === null) return [];
   const { project, origins } = site.compose;
   return usedLibraries(besideServers(project.services, origins)).flatMap(

@@ -18,7 +18,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { list } from '../../util/text/numbers.ts';
 import { type Fault, leftTo } from './fault.ts';
 import type { Hit, PlayedHit } from './rule.ts';
-import { type Group, lineOf, nameOf, type Site, serversOf, type Watcher } from './site.ts';
+import { type Group, type LintContext, lineOf, nameOf, serversOf, type Watcher } from './site.ts';
 
 /** Empty: not given. */
 interface Login {
@@ -148,7 +148,7 @@ function peerLogin({ config: { sentinelUser, sentinelPass, requirepass } }: Sent
     : { user: sentinelUser, password: sentinelPass };
 }
 
-export function misfitsAmong({ draft: { sentinels }, groups: [group] }: Site): readonly PlayedHit[] {
+export function misfitsAmong({ draft: { sentinels }, groups: [group] }: LintContext): readonly PlayedHit[] {
   for (const sentinel of sentinels) {
     const login = peerLogin(sentinel.node);
     const peer = sentinels.find(

@@ -1,7 +1,7 @@
 /** Where memory ends in another way than planned. */
 import { memoryLimit } from '../compose/reading/memoryLimit.ts';
 import type { PlayedHit } from './rule.ts';
-import { type Group, lineOf, nameOf, type Site, serversOf } from './site.ts';
+import { type Group, type LintContext, lineOf, nameOf, serversOf } from './site.ts';
 
 /** What a cache or a store of sessions is called: there a key that is gone is no loss. */
 const MAY_BE_LOST = /cache|session/i;
@@ -25,7 +25,7 @@ export function evicted({ master, watchers }: Group): readonly PlayedHit[] {
 }
 
 /** The kernel ends a process that takes more than its container may have. */
-export function killed({ compose }: Site, group: Group): readonly PlayedHit[] {
+export function killed({ compose }: LintContext, group: Group): readonly PlayedHit[] {
   const tight = serversOf(group).flatMap((server) => {
     const service = compose?.origins.get(nameOf(server))?.place.service;
     const limit = service === undefined ? null : memoryLimit(service);

@@ -6,7 +6,7 @@ import { readText } from '../../util/parsing/source.ts';
 import type { Origin } from '../compose/readNodes.ts';
 import { variableFor } from '../docker/bitnami/directives.ts';
 import type { Edit } from './rule.ts';
-import { nameOf, type Site } from './site.ts';
+import { type LintContext, nameOf } from './site.ts';
 import { valueChange } from './values.ts';
 
 const isYaml = ({ file }: Position) => /\.ya?ml$/.test(file);
@@ -22,7 +22,7 @@ function assigned(edit: Edit): string | null {
 }
 
 /** The service that a line is in. */
-function originAt({ compose }: Site, { file, line }: Position): Origin | undefined {
+function originAt({ compose }: LintContext, { file, line }: Position): Origin | undefined {
   const above = [...(compose?.origins.values() ?? [])].filter(
     ({ place: { service } }) => service.at.file === file && service.at.line <= line,
   );
@@ -33,7 +33,7 @@ function originAt({ compose }: Site, { file, line }: Position): Origin | undefin
 const camel = (directive: string) => directive.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** A mend that is a line of sentinel.conf, for those who write none. */
-export function ownNotation(mend: string, edits: readonly Edit[], site: Site): string {
+export function ownNotation(mend: string, edits: readonly Edit[], site: LintContext): string {
   const edit = edits.find(({ lines }) => lines.includes(mend));
   if (edit === undefined || !isYaml(edit.at)) return mend;
   const [, directive = '', , value = ''] = mend.split(' ');
@@ -46,7 +46,7 @@ export function ownNotation(mend: string, edits: readonly Edit[], site: Site): s
 }
 
 /** A line of redis.conf for one server. */
-export function onNode(line: string, server: RedisDraft, site: Site): string {
+export function onNode(line: string, server: RedisDraft, site: LintContext): string {
   const image = site.compose?.origins.get(nameOf(server))?.image;
   const variable = image?.flavour === 'bitnami' ? variableFor(line, image.server!.product) : null;
   const [, value] = line.split(' ');
@@ -54,7 +54,7 @@ export function onNode(line: string, server: RedisDraft, site: Site): string {
 }
 
 /** Lines of redis.conf that all servers shall have. */
-export function onAllNodes(lines: readonly string[], server: RedisDraft, site: Site): string {
+export function onAllNodes(lines: readonly string[], server: RedisDraft, site: LintContext): string {
   if (site.compose === null && isYaml(server.node.at))
     return `under replica.configuration: ${lines.join(', ')}`;
   const image = site.compose?.origins.get(nameOf(server))?.image;

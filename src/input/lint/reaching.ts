@@ -18,7 +18,16 @@ import { list } from '../../util/text/numbers.ts';
 import { agreedBy, leftTo } from './fault.ts';
 import { onNode } from './notation.ts';
 import type { PlayedHit } from './rule.ts';
-import { type Group, groupOf, isCutShort, lineOf, nameOf, type Site, serversOf, type Watch } from './site.ts';
+import {
+  type Group,
+  groupOf,
+  isCutShort,
+  type LintContext,
+  lineOf,
+  nameOf,
+  serversOf,
+  type Watch,
+} from './site.ts';
 
 interface Reason {
   readonly text: string;
@@ -43,7 +52,7 @@ const REASONS: readonly Reason[] = [
 ];
 
 /** Servers that let nobody in from other machines, while somebody who needs them is there. */
-export function closedIn(site: Site, group: Group): readonly PlayedHit[] {
+export function closedIn(site: LintContext, group: Group): readonly PlayedHit[] {
   const { draft } = site;
   const all = [...serversOf(group), ...group.watchers.map(({ sentinel }) => sentinel)].map(nameOf);
   return REASONS.flatMap(({ text, directive, mend, holds }) => {
@@ -60,7 +69,7 @@ export function closedIn(site: Site, group: Group): readonly PlayedHit[] {
 }
 
 /** Sentinels that let nobody in from other machines, while somebody who needs them is there. */
-export function closedSentinels(site: Site, { name, watchers }: Watch): readonly PlayedHit[] {
+export function closedSentinels(site: LintContext, { name, watchers }: Watch): readonly PlayedHit[] {
   const { sentinels, redis, wiring } = site.draft;
   const [{ master }] = watchers;
   const nodes = watchers.map(({ sentinel }) => sentinel.node);
@@ -91,13 +100,13 @@ export function closedSentinels(site: Site, { name, watchers }: Watch): readonly
   });
 }
 
-function answersThere({ draft }: Site, node: RedisNode): boolean {
+function answersThere({ draft }: LintContext, node: RedisNode): boolean {
   const nodes = [...draft.redis, ...draft.sentinels].map((each) => each.node);
   return answersWhereItSays(node, draft.sentinels[0]?.node.name, nodes, draft);
 }
 
 /** What a replica announces is where Sentinels and clients look for it. */
-export function astrayIn(site: Site, group: Group): readonly PlayedHit[] {
+export function astrayIn(site: LintContext, group: Group): readonly PlayedHit[] {
   return serversOf(group).flatMap((server) => {
     const { config, name } = server.node;
     if (answersThere(site, server.node)) return [];
@@ -122,7 +131,7 @@ export function astrayIn(site: Site, group: Group): readonly PlayedHit[] {
 }
 
 /** Sentinels ask the master for its replicas, and learn nothing of theirs. */
-export function behindReplicas({ draft }: Site, group: Group): readonly PlayedHit[] {
+export function behindReplicas({ draft }: LintContext, group: Group): readonly PlayedHit[] {
   const { master, replicas } = group;
   return replicas.flatMap((replica) => {
     const { replicaof } = replica.node.config;
@@ -151,7 +160,7 @@ function leadsByHost({ wiring }: DeploymentDraft, way: Place | null, master: Red
 }
 
 /** A replica that the Sentinels hear of from its master, and have no way to. */
-export function apartFrom(site: Site, group: Group): readonly PlayedHit[] {
+export function apartFrom(site: LintContext, group: Group): readonly PlayedHit[] {
   const { draft } = site;
   const { wiring } = draft;
   const { master, replicas, watchers } = group;
@@ -180,7 +189,7 @@ export function apartFrom(site: Site, group: Group): readonly PlayedHit[] {
 }
 
 /** A replica in the file of a Sentinel that is the master by another address: it is told to follow itself (S-ROLE-5). */
-export function itsOwnReplica({ draft }: Site, group: Group): readonly PlayedHit[] {
+export function itsOwnReplica({ draft }: LintContext, group: Group): readonly PlayedHit[] {
   const master = nameOf(group.master);
   return group.watchers.flatMap(({ sentinel, master: watched, at }) => {
     const { name, knownReplicas } = watched;
@@ -193,14 +202,14 @@ export function itsOwnReplica({ draft }: Site, group: Group): readonly PlayedHit
   });
 }
 
-function answerOf(lost: readonly RedisDraft[], { draft }: Site, master: RedisDraft): string {
+function answerOf(lost: readonly RedisDraft[], { draft }: LintContext, master: RedisDraft): string {
   const found = lost.flatMap((replica) => seenAs(draft, replica) ?? []);
   if (found.includes(nameOf(master))) return 'where the master seems to be its own replica';
   return found.length === 0 ? 'where nobody answers' : `where ${found[0]} answers`;
 }
 
 /** Who comes by way of a published port is seen at the address of the network, unless it says where it is. */
-export function behindHost(site: Site, group: Group): readonly PlayedHit[] {
+export function behindHost(site: LintContext, group: Group): readonly PlayedHit[] {
   const { draft } = site;
   const { master, replicas, watchers } = group;
   const isBehind = (way: Place | null) => leadsByHost(draft, way, master);

@@ -4,7 +4,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
 import type { Fault } from './fault.ts';
 import type { Hit, PlayedHit } from './rule.ts';
-import type { Site } from './site.ts';
+import type { LintContext } from './site.ts';
 
 /** Names keep their letters. */
 const BEGINS_WITH_NO_NAME = /^(?:the|this|there|no|nothing|as|a) /;
@@ -15,7 +15,7 @@ function sentence(text: string): string {
 }
 
 /** Cases of a rule that were met while reading; an error that is no rule's own is one of `does-not-start`. */
-export function saidOf({ problems }: Site, rule: string): readonly Hit[] {
+export function saidOf({ problems }: LintContext, rule: string): readonly Hit[] {
   return problems
     .filter((problem) => (problem.rule ?? (problem.severity === 'error' ? 'does-not-start' : '')) === rule)
     .map(({ at, message, hint, severity }) => ({
@@ -60,12 +60,12 @@ export function oncePerMessage(hits: readonly Hit[]): readonly Hit[] {
   });
 }
 
-function filesOf({ compose, draft }: Site, at: Position): readonly string[] {
+function filesOf({ compose, draft }: LintContext, at: Position): readonly string[] {
   return [...new Set([at.file, ...(compose === null ? [draft.file] : compose.files)])];
 }
 
 /** Where a word stands in the files that somebody wrote; null: nowhere. */
-export function placeOf(site: Site, word: string, at: Position): Position | null {
+export function placeOf(site: LintContext, word: string, at: Position): Position | null {
   const pattern = new RegExp(`(?<!\\w)${word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?!\\w)`);
   for (const file of filesOf(site, at)) {
     const opened = readText(file);
@@ -79,6 +79,6 @@ export function placeOf(site: Site, word: string, at: Position): Position | null
 }
 
 /** Whether a text stands in the files that somebody wrote: a script may have found it out at the start. */
-export function isWritten(site: Site, text: string, at: Position): boolean {
+export function isWritten(site: LintContext, text: string, at: Position): boolean {
   return placeOf(site, text, at) !== null;
 }

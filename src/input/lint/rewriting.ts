@@ -8,7 +8,7 @@ import type { Origin } from '../compose/readNodes.ts';
 import { hostPath, mountOf, realPath } from '../docker/files.ts';
 import { readServerCall, type ServerCall } from '../docker/serverCall.ts';
 import { isOwned } from './ownership.ts';
-import { lineOf, type Site } from './site.ts';
+import { type LintContext, lineOf } from './site.ts';
 
 /** Why it is not kept. */
 export type Loss =
@@ -40,7 +40,7 @@ export function configPathOf({ server }: Origin): string | null {
 }
 
 /** Where the file of a Sentinel lies, if it can write there: outside of its container, or in one with others; empty: nowhere. */
-export function fileOf(site: Site, { node }: SentinelDraft): string {
+export function fileOf(site: LintContext, { node }: SentinelDraft): string {
   const origin = site.compose?.origins.get(node.name);
   const path = origin === undefined ? null : configPathOf(origin);
   if (path === null || node.configFile !== 'writable') return '';
@@ -54,7 +54,7 @@ export function fileOf(site: Site, { node }: SentinelDraft): string {
 }
 
 /** What each Sentinel takes for its own id where another has noted that in the same file before it started (S-PERSIST-3). */
-export function sharedIds(site: Site): ReadonlyMap<string, string> {
+export function sharedIds(site: LintContext): ReadonlyMap<string, string> {
   const first = new Map<string, SentinelDraft>();
   const ids = new Map<string, string>();
   for (const sentinel of site.draft.sentinels) {
@@ -74,7 +74,7 @@ function saysRole({ options }: ServerCall): boolean {
 }
 
 /** Nodes that run in no container are taken to keep their files. */
-export function keptBy(site: Site, draft: RedisDraft | SentinelDraft): Kept {
+export function keptBy(site: LintContext, draft: RedisDraft | SentinelDraft): Kept {
   const { node } = draft;
   const origin = site.compose?.origins.get(node.name);
   const at = lineOf(draft, 'replicaof');

@@ -1,7 +1,7 @@
 /** A rule of `sentinelsim check`: when it applies, what it costs in an outage, and how to mend it. */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Fault } from './fault.ts';
-import type { Site } from './site.ts';
+import type { LintContext } from './site.ts';
 
 export type Severity = Diagnostic['severity'];
 
@@ -57,12 +57,12 @@ interface Described {
 
 /** Its findings say which outage they are about, and a run tells what that costs. */
 export interface PlayedRule extends Described {
-  readonly find: (site: Site) => readonly PlayedHit[];
+  readonly find: (site: LintContext) => readonly PlayedHit[];
 }
 
 export interface UnplayedRule extends Described {
   readonly unplayed: keyof typeof UNPLAYED;
-  readonly find: (site: Site) => readonly Hit[];
+  readonly find: (site: LintContext) => readonly Hit[];
 }
 
 export type Rule = PlayedRule | UnplayedRule;

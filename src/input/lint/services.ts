@@ -9,7 +9,7 @@ import { besideServers } from '../compose/usedLibraries.ts';
 import { imageNamed } from '../docker/knownImages.ts';
 import { hostInCode, passesOver } from './code.ts';
 import { settingsOf } from './configurations.ts';
-import { type Compose, nameOf, type Site, serversOf } from './site.ts';
+import { type Compose, type LintContext, nameOf, serversOf } from './site.ts';
 
 /** Whether Docker starts its containers again after a crash. */
 export function restarts({ restart }: ComposeService): boolean {
@@ -86,7 +86,7 @@ function addressesIn({
 /** The nodes that answer to a name or an address within the project. */
 function nodesAt(
   { origins }: Compose,
-  { draft }: Site,
+  { draft }: LintContext,
   host: string,
   port: number | null,
 ): readonly string[] {
@@ -110,7 +110,7 @@ function isApplication({ image }: ComposeService): boolean {
 }
 
 /** What each application of the project is told of nodes. */
-export function toldTo(site: Site): readonly Told[] {
+export function toldTo(site: LintContext): readonly Told[] {
   const { compose } = site;
   if (compose === null) return [];
   const services = besideServers(compose.project.services, compose.origins).filter(
@@ -141,7 +141,7 @@ export function toldTo(site: Site): readonly Told[] {
 }
 
 /** Servers that Sentinels watch. */
-export function watchedServers({ groups }: Site): ReadonlySet<string> {
+export function watchedServers({ groups }: LintContext): ReadonlySet<string> {
   return new Set(
     groups
       .filter(({ watchers }) => watchers.length > 0)
@@ -161,7 +161,7 @@ function asksNoSentinel({ environment }: ComposeService): boolean {
 }
 
 /** Those whose only server is a master at first. */
-export function pinnedApplications(site: Site): readonly PinnedApplication[] {
+export function pinnedApplications(site: LintContext): readonly PinnedApplication[] {
   const masters = new Set(site.groups.map(({ master }) => nameOf(master)));
   return pinnedIn(site).flatMap(({ service, nodes, address, at }) => {
     const node = nodes.find((name) => masters.has(name));
@@ -170,7 +170,7 @@ export function pinnedApplications(site: Site): readonly PinnedApplication[] {
 }
 
 /** Applications that are given the address of a watched server, and ask no Sentinel; one entry each. */
-export function pinnedIn(site: Site): readonly Told[] {
+export function pinnedIn(site: LintContext): readonly Told[] {
   const told = toldTo(site);
   const servers = watchedServers(site);
   return [...new Set(told.map(({ service }) => service))].flatMap((service) => {

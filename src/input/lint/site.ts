@@ -46,7 +46,7 @@ export interface Compose {
   readonly files: readonly string[];
 }
 
-export interface Site {
+export interface LintContext {
   readonly draft: DeploymentDraft;
   readonly groups: readonly Group[];
   readonly watches: readonly Watch[];
@@ -58,7 +58,7 @@ export interface Site {
 }
 
 /** Services that are meant to run servers, or Sentinels, of which nothing is known but that. */
-export function failedOf({ compose }: Site, kind: 'redis' | 'sentinel'): readonly ComposeService[] {
+export function failedOf({ compose }: LintContext, kind: 'redis' | 'sentinel'): readonly ComposeService[] {
   const isSentinel = (service: ComposeService) =>
     /sentinel/i.test([service.name, service.image, ...ownWords(service)].join(' '));
   return (compose?.project.services ?? []).filter(
@@ -67,12 +67,15 @@ export function failedOf({ compose }: Site, kind: 'redis' | 'sentinel'): readonl
 }
 
 /** Whether all are known that are meant to be there: only then they can be counted. */
-export function isWhole(site: Site, kind: 'redis' | 'sentinel'): boolean {
+export function isWhole(site: LintContext, kind: 'redis' | 'sentinel'): boolean {
   return failedOf(site, kind).length === 0;
 }
 
 /** Whether an empty variable has cut a line of its configuration short: nobody knows what would stand there. */
-export function isCutShort({ compose, problems }: Site, { node }: RedisDraft | SentinelDraft): boolean {
+export function isCutShort(
+  { compose, problems }: LintContext,
+  { node }: RedisDraft | SentinelDraft,
+): boolean {
   const service = compose?.origins.get(node.name)?.place.service;
   const unset = service === undefined ? '' : unsetHint(service);
   return unset !== '' && problems.some(({ hint }) => hint === unset);
@@ -101,12 +104,12 @@ export function serversOf({ master, replicas }: Group): readonly RedisDraft[] {
 }
 
 /** Whom it watches. */
-export function groupOf({ groups }: Site, watcher: Watcher): Group | undefined {
+export function groupOf({ groups }: LintContext, watcher: Watcher): Group | undefined {
   return groups.find(({ watchers }) => watchers.includes(watcher));
 }
 
 /** The group that a server belongs to. */
-export function groupWith({ groups }: Site, server: RedisDraft): Group | undefined {
+export function groupWith({ groups }: LintContext, server: RedisDraft): Group | undefined {
   return groups.find((group) => serversOf(group).includes(server));
 }
 
@@ -171,7 +174,11 @@ function groupsOf(draft: DeploymentDraft, watches: readonly Watch[]): readonly G
   }));
 }
 
-export function siteOf(draft: DeploymentDraft, boxes: Deployment['boxes'], compose: Compose | null): Site {
+export function siteOf(
+  draft: DeploymentDraft,
+  boxes: Deployment['boxes'],
+  compose: Compose | null,
+): LintContext {
   const watches = watchesOf(draft);
   return { draft, groups: groupsOf(draft, watches), watches, boxes, problems: draft.problems, compose };
 }

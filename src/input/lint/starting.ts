@@ -4,7 +4,7 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { UNKNOWN } from '../../util/parsing/problems.ts';
 import { agreedBy, type Fault, leftTo } from './fault.ts';
-import { nameOf, type Site, serversOf } from './site.ts';
+import { type LintContext, nameOf, serversOf } from './site.ts';
 
 /** Errors of servers that run. */
 const PLAYED = ['no-sentinel', 'master-not-found', 'replica-unusable'];
@@ -17,12 +17,12 @@ function isAbout({ node, places }: RedisDraft | SentinelDraft, at: Position): bo
 }
 
 /** The nodes that a line configures. */
-export function nodesAt({ draft }: Site, at: Position): readonly string[] {
+export function nodesAt({ draft }: LintContext, at: Position): readonly string[] {
   return [...draft.redis, ...draft.sentinels].filter((each) => isAbout(each, at)).map(nameOf);
 }
 
 /** Nodes that one of their own lines keeps from starting, or whose container ends before; null: it is unclear who. */
-export function refusedIn(site: Site): readonly string[] | null {
+export function refusedIn(site: LintContext): readonly string[] | null {
   const readOnly = site.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
   const failed = site.compose?.failed ?? [];
   const errors = site.problems.filter(
@@ -36,7 +36,7 @@ export function refusedIn(site: Site): readonly string[] | null {
 }
 
 /** The group without these nodes: a replica less that could take over, a Sentinel less that could be spared. */
-export function missing(site: Site, names: readonly string[] | null): Fault | null {
+export function missing(site: LintContext, names: readonly string[] | null): Fault | null {
   if (names === null) return null;
   const group = site.groups.find((each) => serversOf(each).some((server) => names.includes(nameOf(server))));
   if (group === undefined) return agreedBy(site.groups[0], names);

@@ -2,7 +2,7 @@
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, parseDocument, YAMLSeq } from 'yaml';
-import { type Reading, readingValue } from '../../domain/deployment/reading.ts';
+import { type LoadOptions, readingValue } from '../../domain/deployment/loadOptions.ts';
 import { conditionsValue } from '../../domain/scenario/conditions.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { busyValue } from '../../domain/scenario/libraries.ts';
@@ -16,7 +16,7 @@ import { plainlyNamed, topologyValue } from './topologyText.ts';
 
 /** Where the cluster of a counterexample comes from: its file refers to a deployment, and copies a scenario. */
 export type Origin =
-  | { readonly kind: 'deployment'; readonly path: string; readonly reading?: Reading }
+  | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }
   | { readonly kind: 'scenario'; readonly path: string; readonly source: string }
   /** From nowhere: the file holds all of it. */
   | { readonly kind: 'arbitrary' };
@@ -99,7 +99,7 @@ function withSchemaFrom(folder: string, { path, source }: Origin & { kind: 'scen
 }
 
 /** `deployment:` with what was said beside the path. */
-function deploymentValue(folder: string, path: string, reading: Reading = {}): unknown {
+function deploymentValue(folder: string, path: string, reading: LoadOptions = {}): unknown {
   const said = readingValue(reading, (file) => pathFrom(folder, file));
   const own = pathFrom(folder, path);
   return Object.keys(said).length === 0 ? own : { path: own, ...said };

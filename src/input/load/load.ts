@@ -2,7 +2,7 @@
 
 import { basename, dirname } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { readClientNames, readClients } from '../../domain/scenario/clients.ts';
 import { durationUs, readNetwork } from '../../domain/scenario/conditions.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
@@ -49,7 +49,7 @@ function stem(file: string): string {
 }
 
 /** What is said beside the path of a deployment. */
-export function readingOf(node: YamlNode, from: string): Reading {
+export function readingOf(node: YamlNode, from: string): LoadOptions {
   const texts = (key: string) =>
     entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
   return {
@@ -208,7 +208,7 @@ function isOther(root: YamlNode): boolean {
 }
 
 /** A folder is a deployment; a file is one when it is of Docker Compose or of a Helm chart, otherwise it is a scenario. */
-export function loadScenarioOrDeployment(path: string, reading: Reading = {}): Loaded {
+export function loadScenarioOrDeployment(path: string, reading: LoadOptions = {}): Loaded {
   if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, reading) };
   refuseWrongPath(path);
   const text = readSource(path);

@@ -7,9 +7,9 @@ import type { Deployment, Lines, UsedLibrary } from '../../domain/deployment/dep
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
 import { withFirstMasters } from '../../domain/deployment/earlierRoles.ts';
 import { checkAddresses } from '../../domain/deployment/fixedAddresses.ts';
+import { type LoadOptions, readingWords } from '../../domain/deployment/loadOptions.ts';
 import { forgetMended, withNames } from '../../domain/deployment/mend.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
-import { type Reading, readingWords } from '../../domain/deployment/reading.ts';
 import { checkStructure } from '../../domain/deployment/structure.ts';
 import { noteVersion } from '../../domain/deployment/versionNote.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
@@ -76,7 +76,7 @@ function readHelm(root: YamlNode, file: string): Found {
 }
 
 /** A folder without a compose file has a chart's values, or a configuration file for each node. */
-function readPlainFolder(folder: string, { hosts = new Map() }: Reading): Found {
+function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Found {
   for (const name of listFolder(folder).filter((name) => /values.*\.ya?ml$/i.test(name))) {
     const file = join(folder, name);
     const values = helmValuesIn(file);
@@ -115,7 +115,7 @@ function foundIn(compose: ComposeDeployment, containers: boolean): Found {
   return { name: project.name, draft, containers, boxes, libraries, compose };
 }
 
-function readProject(compose: ComposeDeployment, reading: Reading): Found {
+function readProject(compose: ComposeDeployment, reading: LoadOptions): Found {
   const { project, nodes } = compose;
   if (reading.hosts !== undefined && reading.hosts.size > 0) {
     addError(nodes.problems, startOf(project.file), 'a compose file says itself where its services run', {
@@ -127,7 +127,7 @@ function readProject(compose: ComposeDeployment, reading: Reading): Found {
   return foundIn(compose, true);
 }
 
-function readAny(path: string, reading: Reading, isThorough: boolean): Found {
+function readAny(path: string, reading: LoadOptions, isThorough: boolean): Found {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !hasProject(path)) {
     const machines = readMachineFolders(path, reading, isThorough);
@@ -144,7 +144,7 @@ function readAny(path: string, reading: Reading, isThorough: boolean): Found {
 }
 
 /** What the files say, before anybody asks whether it works. `isThorough`: for `check`, which wants to know all that does not. */
-export function readFiles(path: string, reading: Reading, isThorough = false): Found {
+export function readFiles(path: string, reading: LoadOptions, isThorough = false): Found {
   refuseWrongPath(path);
   const found = readAny(path, reading, isThorough);
   return { ...found, draft: withFirstMasters(found.draft) };
@@ -155,7 +155,7 @@ function linesOf(places: ReadonlyMap<string, ConfLine>): Lines {
 }
 
 /** What is otherwise than the files say. */
-function changed(deployment: Deployment, { change: changes = [] }: Reading): Deployment {
+function changed(deployment: Deployment, { change: changes = [] }: LoadOptions): Deployment {
   const problems: Problems = [];
   const result = changes.reduce((so, wanted) => {
     const { name, value } = wanted;
@@ -181,7 +181,7 @@ export function containersOf({ project, nodes: { origins, failed } }: ComposeDep
 }
 
 /** Throws an InputError with everything that keeps the deployment from being simulated. */
-export function loadDeployment(path: string, reading: Reading = {}): Deployment {
+export function loadDeployment(path: string, reading: LoadOptions = {}): Deployment {
   const files = readFiles(path, reading);
   const { name, draft: found, containers, keepsNames, boxes, libraries = [], compose } = files;
   const { problems } = found;

@@ -1,6 +1,6 @@
 /** From a path to something that can be simulated. */
 
-import type { Reading } from '../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { failoverTest, pinnedClients } from '../../simulation/run/failoverTest.ts';
 import { loadScenarioOrDeployment } from './load.ts';
@@ -9,7 +9,7 @@ import { loadScenarioOrDeployment } from './load.ts';
  * Reads a scenario file, or a deployment: a compose file, its folder, a folder of configuration files, a Helm values.yaml.
  * @throws InputError when it cannot be used.
  */
-export function prepare(path: string, reading: Reading = {}): PreparedRun {
+export function prepare(path: string, reading: LoadOptions = {}): PreparedRun {
   const loaded = loadScenarioOrDeployment(path, reading);
   if (loaded.kind === 'scenario') return { scenario: loaded.scenario, isDeployment: false, path, reading };
   const test = failoverTest(loaded.deployment);

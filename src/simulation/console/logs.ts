@@ -4,10 +4,10 @@ import { EVENTS, type EventName, isLogged } from '../../../models/events.ts';
 import { PID } from '../../../models/serverLog.ts';
 import type { LogEntry } from '../../engine/worldHost.ts';
 import { formatCtime, formatStamp } from '../../util/text/calendar.ts';
-import type { Play } from '../run/play.ts';
+import type { Simulation } from '../run/simulation.ts';
 
 /** What a node has logged so far, in all its lives: `1:X 05 Jan 2026 09:00:30.123 # +sdown master mymaster 172.18.0.2 6379`. */
-export function logOf({ cluster }: Play, node: string): string[] {
+export function logOf({ cluster }: Simulation, node: string): string[] {
   const { logs, state } = cluster.world;
   if (logs === null) throw new Error('this play keeps no logs: consolePlay makes one that does');
   const process = cluster.processByName.get(node);

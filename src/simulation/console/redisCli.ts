@@ -5,8 +5,8 @@ import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { type CliOptions, type Format, parseCli } from '../../domain/redis-cli/cliOptions.ts';
 import { type CliLine, linesOf, plainOptions } from '../../domain/redis-cli/cliOrder.ts';
 import { answerText } from '../../domain/redis-cli/replyText.ts';
-import { PATIENCE_US } from '../../domain/scenario/written.ts';
-import type { Play } from '../run/play.ts';
+import { PATIENCE_US } from '../../domain/scenario/actionSyntax.ts';
+import type { Simulation } from '../run/simulation.ts';
 import { toolWork } from './cliTools.ts';
 
 export interface Answer {
@@ -18,7 +18,7 @@ export interface Answer {
 }
 
 /** A cluster in which somebody types, whose time goes on while he waits. */
-export type Stage = Pick<Play, 'do' | 'step'>;
+export type Stage = Pick<Simulation, 'do' | 'step'>;
 
 /** Around a command that is typed. */
 export interface Terminal {

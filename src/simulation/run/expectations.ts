@@ -8,7 +8,8 @@ import type {
   RunEvent,
   RunExpectation,
 } from '../../domain/document/runDocument.ts';
-import { failoverTimeMs, longestGapMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
+import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
+import { downtimeMs } from '../../domain/metrics/outage.ts';
 import type { Expectation, Moment } from '../../domain/scenario/scenario.ts';
 
 type Judged = Pick<RunDocument, 'events' | 'actions' | 'failovers' | 'clients' | 'final'>;
@@ -35,7 +36,7 @@ function judge(expectation: Expectation, run: Judged): Verdict {
       return { held: isWithin(lost, expectation.atLeast, expectation.atMost), observed: String(lost) };
     }
     case 'downtime':
-      return judgeSpan(longestGapMs(clientsOf(run, expectation.client)), expectation);
+      return judgeSpan(downtimeMs(clientsOf(run, expectation.client)), expectation);
     case 'refused':
       return judgeRefused(expectation, run);
     case 'keys': {

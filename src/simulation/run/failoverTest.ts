@@ -7,7 +7,7 @@ import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { setting } from '../../util/text/numbers.ts';
 import { type MasterPlan, plansOf } from './masterPlans.ts';
 import { MasterTest } from './masterTest.ts';
-import type { Stage } from './stage.ts';
+import type { SimulationContext } from './simulationContext.ts';
 import type { MasterVerdict } from './steps.ts';
 
 const WRITE_US = 100_000;
@@ -75,7 +75,7 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
 export class FailoverTest {
   readonly #tests: readonly MasterTest[];
 
-  constructor(stage: Stage) {
+  constructor(stage: SimulationContext) {
     this.#tests = plansOf(stage.cluster.scenario.deployment).map((plan) => new MasterTest(stage, plan));
   }
 

@@ -15,14 +15,14 @@ import { finalViews } from './finalViews.ts';
 import { lossesOf, recordsOf } from './losses.ts';
 import { type Naming, toRunEvents } from './recorder.ts';
 import { processOf } from './roles.ts';
-import { clientStartUs, type Stage } from './stage.ts';
+import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The run document of a play up to now, each part worked out when it is first read. */
 export class LazyDocument implements RunDocument {
   readonly schema = 'sentinelsim/run/1';
   readonly source = `sentinelsim ${VERSION}`;
-  readonly #stage: Stage;
+  readonly #stage: SimulationContext;
   readonly #timeline: Timeline;
   #told: ReturnType<typeof toRunEvents> | null = null;
   #startUp: readonly RunEvent[] | null = null;
@@ -31,7 +31,7 @@ export class LazyDocument implements RunDocument {
   #clients: RunClient[] | null = null;
   #final: RunDocument['final'] | null = null;
 
-  constructor(stage: Stage, timeline: Timeline) {
+  constructor(stage: SimulationContext, timeline: Timeline) {
     this.#stage = stage;
     this.#timeline = timeline;
   }
@@ -146,7 +146,10 @@ export function namingOf(cluster: Cluster): Naming {
   return { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
 }
 
-function measureClients(stage: Stage, said: Pick<RunDocument, 'events' | 'actions'>): RunClient[] {
+function measureClients(
+  stage: SimulationContext,
+  said: Pick<RunDocument, 'events' | 'actions'>,
+): RunClient[] {
   const { cluster, zeroUs } = stage;
   const { world, scenario } = cluster;
   const recordsOfEach = scenario.clients.map((client) => recordsOf(cluster, client));

@@ -13,7 +13,7 @@ import { SECOND_US } from '../../util/time.ts';
 import type { Cluster } from './cluster.ts';
 import type { MasterPlan } from './masterPlans.ts';
 import { currentMaster, namedBy, runningRedis, runningSentinels, singleMaster } from './roles.ts';
-import type { Stage } from './stage.ts';
+import type { SimulationContext } from './simulationContext.ts';
 import type { MasterVerdict, StepVerdict } from './steps.ts';
 
 /** Just before the master is killed, or the test is over. */
@@ -34,7 +34,7 @@ export class MasterTest {
     readonly state: StepVerdict;
   } | null = null;
 
-  constructor(stage: Stage, plan: MasterPlan) {
+  constructor(stage: SimulationContext, plan: MasterPlan) {
     this.#cluster = stage.cluster;
     this.#plan = plan;
     const crashUs = 1000 * plan.crashAt;

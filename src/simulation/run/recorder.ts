@@ -3,14 +3,14 @@
 import { EVENTS, isLogged } from '../../../models/events.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
 import { inForce } from '../../domain/document/states.ts';
-import type { Announcement, World } from '../../engine/world.ts';
+import type { SimulationEvent, World } from '../../engine/world.ts';
 import { toMs } from '../../util/time.ts';
 
 export class Recorder {
-  readonly announcements: Announcement[] = [];
+  readonly announcements: SimulationEvent[] = [];
 
   constructor(world: World) {
-    const listen = (announcement: Announcement) => {
+    const listen = (announcement: SimulationEvent) => {
       if (isLogged(announcement.event)) this.announcements.push(announcement);
     };
     world.bus.on('announce', listen);
@@ -32,7 +32,7 @@ const MOST_RECURRING = 5000;
 
 /** The announcements as a run document tells them, `zeroUs` being time zero; few ask what was over by then. */
 export function toRunEvents(
-  announcements: readonly Announcement[],
+  announcements: readonly SimulationEvent[],
   naming: Naming,
   zeroUs: number,
 ): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
@@ -46,12 +46,12 @@ export function toRunEvents(
     if (!ID.test(message)) recurring.set(key, text);
     return text;
   };
-  const textOf = ({ event, message, node }: Announcement) => {
+  const textOf = ({ event, message, node }: SimulationEvent) => {
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
     const text = namesIn(message, node);
     return NAMES_MASTER.has(event) ? text.replace(/:\d+$/, '') : text;
   };
-  const toEvent = (announcement: Announcement): RunEvent => {
+  const toEvent = (announcement: SimulationEvent): RunEvent => {
     const { atUs, node, event } = announcement;
     return { t: toMs(atUs - zeroUs), node, event, level: EVENTS[event].level, message: textOf(announcement) };
   };

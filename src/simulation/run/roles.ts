@@ -6,7 +6,7 @@ import type { Process } from '../../engine/worldState.ts';
 import { nodeAt } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
 import { firstMaster, isAmbiguous, rootsOf } from './groups.ts';
-import type { Stage } from './stage.ts';
+import type { SimulationContext } from './simulationContext.ts';
 
 export function processOf(cluster: Cluster, name: string): Process {
   return cluster.world.state.processes[cluster.processByName.get(name)!]!;
@@ -82,13 +82,13 @@ export function masterOf(cluster: Cluster, { connect, master }: ClientPlan): str
 }
 
 /** Names of nodes and clients, without the roles and boxes of a target as written. */
-export function resolveTarget(stage: Stage, target: Target): string[] {
+export function resolveTarget(stage: SimulationContext, target: Target): string[] {
   const names = new Set<string>();
   for (const word of target) for (const name of resolveWord(stage, word)) names.add(name);
   return [...names];
 }
 
-function resolveWord({ cluster, recorder }: Stage, word: string): readonly string[] {
+function resolveWord({ cluster, recorder }: SimulationContext, word: string): readonly string[] {
   const { redis, sentinels, boxes } = cluster.scenario.deployment;
   switch (word) {
     case '@master':

@@ -4,7 +4,7 @@ import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { SimulationMode } from './cluster.ts';
 import type { LazyDocument } from './lazyDocument.ts';
-import { Play } from './play.ts';
+import { Simulation } from './simulation.ts';
 import type { MasterVerdict } from './steps.ts';
 
 export interface RunResult {
@@ -18,12 +18,12 @@ export interface RunResult {
 }
 
 /** Plays a run to its end; its document is worked out as far as it is read, and holds on to the cluster. */
-export function playOut(
+export function simulateLazily(
   prepared: PreparedRun,
   seed: number,
   mode?: SimulationMode,
 ): RunResult & { readonly document: LazyDocument } {
-  const play = new Play(prepared, seed, mode);
+  const play = new Simulation(prepared, seed, mode);
   play.runTo();
   const document = play.said;
   const { world } = play.cluster;
@@ -33,6 +33,6 @@ export function playOut(
 
 /** Plays a run to its end. */
 export function simulate(prepared: PreparedRun, seed: number, mode?: SimulationMode): RunResult {
-  const run = playOut(prepared, seed, mode);
+  const run = simulateLazily(prepared, seed, mode);
   return { ...run, document: run.document.toPlain() };
 }

@@ -1,24 +1,24 @@
 /** Carries out what a scenario's timeline asks for, and notes what was done. */
 
-import { argumentsOf } from '../../domain/document/actions/descriptions.ts';
+import { argumentsOf, type Groups } from '../../domain/document/actions/descriptions.ts';
 import type { RunAction } from '../../domain/document/runDocument.ts';
-import { forUsOf, type Target, type TimelineEntry, type Verb } from '../../domain/scenario/scenario.ts';
+import { type Action, forUsOf, type Target, type TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { toMs } from '../../util/time.ts';
+import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { latenessOf } from './lateness.ts';
 import { resolveTarget } from './roles.ts';
-import type { Stage } from './stage.ts';
-import { carryOut, type Deed, reachOf } from './verbs.ts';
+import type { SimulationContext } from './simulationContext.ts';
 
 interface Done {
   readonly atUs: number;
-  readonly verb: Verb;
+  readonly verb: Action;
   /** Whom it was done to, by name. */
   readonly groups: readonly (readonly string[])[];
-  readonly deed: Deed;
+  readonly deed: ActionResult;
 }
 
 export class Timeline {
-  readonly #stage: Stage;
+  readonly #stage: SimulationContext;
   #entries: readonly TimelineEntry[];
   /** Goes up with each entry that is added: what waits in the world for an earlier plan is void. */
   #plan = 0;
@@ -27,7 +27,7 @@ export class Timeline {
   /** In the order in which it was done. */
   readonly #done: Done[] = [];
 
-  constructor(stage: Stage) {
+  constructor(stage: SimulationContext) {
     this.#stage = stage;
     this.#entries = stage.cluster.scenario.timeline;
     this.#schedule();
@@ -46,7 +46,7 @@ export class Timeline {
   }
 
   /** What came of an entry; undefined: its time has not come. */
-  deedOf(entry: TimelineEntry): Deed | undefined {
+  deedOf(entry: TimelineEntry): ActionResult | undefined {
     return this.#begun.get(entry)?.deed;
   }
 
@@ -78,10 +78,9 @@ export class Timeline {
   #begin(entry: TimelineEntry, lateUs: number): void {
     const { cluster } = this.#stage;
     const { verb } = entry;
-    const meant = targetsOf(verb).map((target) => resolveTarget(this.#stage, target));
-    const groups = reachOf(verb, meant, cluster.scenario.deployment);
+    const groups = resolveGroups(this.#stage, verb);
     const atUs = cluster.world.nowUs - lateUs;
-    const done = { atUs, verb, groups, deed: carryOut(cluster, groups, verb) };
+    const done = { atUs, verb, groups, deed: applyAction(cluster, groups, verb) };
     this.#begun.set(entry, done);
     this.#done.push(done);
   }
@@ -124,7 +123,13 @@ function actsOf({ atUs, verb, groups, deed }: Done): (Omit<RunAction, 't'> & { r
   }));
 }
 
-function targetsOf(verb: Verb): readonly Target[] {
+/** The nodes that an action affects now, with roles such as `@master` resolved. */
+export function resolveGroups(context: SimulationContext, action: Action): Groups {
+  const targets = targetsOf(action).map((target) => resolveTarget(context, target));
+  return affectedNodes(action, targets, context.cluster.scenario.deployment);
+}
+
+function targetsOf(verb: Action): readonly Target[] {
   if ('target' in verb) return [verb.target];
   return ('groups' in verb ? verb.groups : verb.between) ?? [];
 }

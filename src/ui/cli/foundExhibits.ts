@@ -1,15 +1,15 @@
 /** The runs that a command has told of, in the lab: what is broken first, each at the moment that it is about. */
 
 import type { Answer } from '../../analysis/study/answer.ts';
+import { causesOf } from '../../analysis/test/causes.ts';
 import type { SavedCounterexample } from '../../analysis/test/counterexamples.ts';
 import { drawn } from '../../analysis/test/draw.ts';
 import type { SearchPlan } from '../../analysis/test/plan.ts';
 import type { Finding } from '../../analysis/test/search.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import type { Exhibit } from '../lab/exhibit.ts';
+import type { LabInput } from '../lab/exhibit.ts';
 import { ownExhibit } from '../lab/ownExhibit.ts';
-import { causesOf } from '../report/test/counterexampleBlock.ts';
 import { namedRuns } from '../report/test/testReport.ts';
 import type { Output } from './printing.ts';
 import { serveLab } from './serveLab.ts';
@@ -17,7 +17,7 @@ import { serveLab } from './serveLab.ts';
 /** So much before it, so that it is seen to happen. */
 const BEFORE_MS = 500;
 
-function savedExhibit({ finding, found, file }: SavedCounterexample): Exhibit {
+function savedExhibit({ finding, found, file }: SavedCounterexample): LabInput {
   const [cause] = causesOf(finding.law, found);
   const { name, statement, requirement } = finding.law;
   const promise = requirement === null ? statement.replace(/\.$/, '') : name;
@@ -30,7 +30,7 @@ function savedExhibit({ finding, found, file }: SavedCounterexample): Exhibit {
 const isHeld = ({ finding }: SavedCounterexample) => finding.verdict !== 'falsified';
 
 /** Runs that the table names by their seeds alone. */
-function seedExhibits(findings: readonly Finding[], plan: SearchPlan): Exhibit[] {
+function seedExhibits(findings: readonly Finding[], plan: SearchPlan): LabInput[] {
   // A table of answers names files.
   if (plan.questions.length > 0) return [];
   const lawOf = new Map(findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.law])));
@@ -64,7 +64,7 @@ export async function showSeeds(
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const exhibits = [...named].map(([seed, what]): Exhibit => {
+  const exhibits = [...named].map(([seed, what]): LabInput => {
     const exhibit = ownExhibit(prepared, seed);
     return what === '' ? exhibit : { ...exhibit, title: `Seed ${seed}: ${what}` };
   });
@@ -72,8 +72,8 @@ export async function showSeeds(
 }
 
 /** The worst run of each variant that `explore` has compared, by its file. */
-export function worstExhibits({ variants }: Answer): Map<string, Exhibit> {
-  const exhibits = new Map<string, Exhibit>();
+export function worstExhibits({ variants }: Answer): Map<string, LabInput> {
+  const exhibits = new Map<string, LabInput>();
   for (const { name, worst } of variants)
     if (worst !== null && worst.file !== null)
       exhibits.set(worst.file, {

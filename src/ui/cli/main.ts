@@ -2,6 +2,7 @@
 
 import { QueueError } from '../../analysis/study/queue/queueError.ts';
 import { prepare } from '../../input/load/prepare.ts';
+import { distFile } from '../../util/distFile.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
 import { VERSION } from '../../util/version.ts';
 import { type Request, readArguments } from './arguments/arguments.ts';
@@ -13,13 +14,13 @@ import { UsageError } from './usageError.ts';
 
 const EXIT_BAD_INPUT = 2;
 const EXIT_INTERNAL = 70;
-const LAB_PAGES = new URL('./lab/', import.meta.url);
+const LAB_PAGES = distFile('lab/');
 
 function output(colour: boolean): Output {
   return { out: process.stdout, err: process.stderr, colour };
 }
 
-async function answer(words: readonly string[], keepCode: () => void): Promise<number> {
+async function answer(words: readonly string[]): Promise<number> {
   const request = readArguments(words);
   if (request.command === 'text') {
     printText(output(false), request.text);
@@ -53,11 +54,9 @@ async function answer(words: readonly string[], keepCode: () => void): Promise<n
   }
   if (request.command === 'check') {
     const { checkCommand } = await import('./commands/checkCommand.ts');
-    const status = await checkCommand(request, output(colour), controller.signal);
-    keepCode();
-    return status;
+    return checkCommand(request, output(colour), controller.signal);
   }
-  const worker = new URL('./worker.js', import.meta.url);
+  const worker = distFile('worker.js');
   if (request.command === 'test') {
     const { testCommand } = await import('./commands/testCommand.ts');
     return testCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
@@ -82,9 +81,7 @@ async function answer(words: readonly string[], keepCode: () => void): Promise<n
     const { compareCommand } = await import('./commands/compareCommand.ts');
     return compareCommand(request, worker, output(colour), controller.signal);
   }
-  const status = await runCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
-  if (isOneAnswer(request)) keepCode();
-  return status;
+  return runCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
 }
 
 /** Shows the run that was explained where that was asked for, and keeps the exit status. */
@@ -144,12 +141,9 @@ function endQuietlyOnClosedPipe(error: NodeJS.ErrnoException): void {
   throw error;
 }
 
-/**
- * Gives the exit status.
- * @param keepCode is called once V8 has compiled what `check`, or most other commands, need: it compiles what is called
- */
-export function main(words: readonly string[], keepCode: () => void): Promise<number> {
+/** Returns the exit status. */
+export function main(words: readonly string[]): Promise<number> {
   process.stdout.on('error', endQuietlyOnClosedPipe);
   process.stderr.on('error', endQuietlyOnClosedPipe);
-  return answer(words, keepCode).catch(fail);
+  return answer(words).catch(fail);
 }

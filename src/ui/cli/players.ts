@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { onCores } from '../../analysis/study/cores.ts';
-import type { Player } from '../../analysis/study/jobs.ts';
+import type { JobExecutor } from '../../analysis/study/jobs.ts';
 import { jobsOf, missingIn, runsOfJobs } from '../../analysis/study/parts.ts';
 import { onQueue } from '../../analysis/study/queue/player.ts';
 import { type Results, readResults, remembering } from '../../analysis/study/store.ts';
@@ -35,7 +35,7 @@ export async function openPlayer(
   worker: URL,
   output: Output,
   stop: AbortSignal,
-): Promise<Player> {
+): Promise<JobExecutor> {
   const parts = from === undefined ? new Map() : readParts(study, from, output);
   // Not recursive: that never ends in /proc.
   if (!existsSync(out)) mkdirSync(out);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Exhibit } from '../lab/exhibit.ts';
+import type { LabInput } from '../lab/exhibit.ts';
 import { type Scripts, scriptsOf } from '../lab/exhibitScripts.ts';
 import { type Output, printText } from './printing.ts';
 import { UsageError } from './usageError.ts';
@@ -17,7 +17,7 @@ const FILE = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
 
 /** `pages` is the folder of the built page; without an exhibit it shows the example and the lessons. */
 export async function serveLab(
-  exhibits: readonly Exhibit[],
+  exhibits: readonly LabInput[],
   port: number,
   pages: URL,
   output: Output,

@@ -1,7 +1,7 @@
 /** A run document as an exhibit: played again where it says what was played, otherwise shown as it is told. */
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
 import { readRunDocument } from '../../input/recordings/readRunDocument.ts';
-import type { Exhibit, ToldExhibit } from './exhibit.ts';
+import type { LabInput, ToldExhibit } from './exhibit.ts';
 import { ownExhibit } from './ownExhibit.ts';
 import { playedIn } from './played.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
@@ -15,7 +15,7 @@ export function isRunDocument(path: string): boolean {
  * `seed` chooses one of several runs; null: the first.
  * @throws InputError with what is wrong with the file or the document.
  */
-export function documentExhibit(file: string, seed: number | null): Exhibit {
+export function documentExhibit(file: string, seed: number | null): LabInput {
   const { run } = readRunDocument(file, seed);
   const prepared = playedIn(run);
   return prepared === null ? toldExhibit(run) : ownExhibit(prepared, run.seed ?? 1);

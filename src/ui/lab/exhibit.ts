@@ -35,7 +35,7 @@ export interface ToldExhibit extends Framing {
   readonly told: ExplainableRun;
 }
 
-export type Exhibit = PlayedExhibit | ToldExhibit;
+export type LabInput = PlayedExhibit | ToldExhibit;
 
 /** An exhibit in the page's list, and the file that has it. */
 export interface Listed {

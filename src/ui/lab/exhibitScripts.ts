@@ -1,9 +1,9 @@
 /** Exhibits as the scripts that the page loads: unlike data, those load from `file://` too. */
 import { plainText } from '../../util/text/plainText.ts';
-import type { Exhibit, Listed, ListedKind } from './exhibit.ts';
+import type { LabInput, Listed, ListedKind } from './exhibit.ts';
 
 /** The script that hands an exhibit to the page. */
-export function exhibitScript(exhibit: Exhibit): string {
+export function exhibitScript(exhibit: LabInput): string {
   return `sentinelsimLab.exhibit(${JSON.stringify(plainText(exhibit))});\n`;
 }
 
@@ -16,7 +16,7 @@ export function listScript(all: readonly Listed[], kind: ListedKind): string {
 export type Scripts = ReadonlyMap<string, string>;
 
 /** The first is shown at once; several are also in the page's list, in place of the lessons. */
-export function scriptsOf(exhibits: readonly Exhibit[]): Scripts {
+export function scriptsOf(exhibits: readonly LabInput[]): Scripts {
   const [first] = exhibits;
   if (first === undefined) return new Map();
   const start = ['start.js', exhibitScript(first)] as const;

@@ -4,14 +4,14 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { counterexampleText } from '../../input/load/counterexampleFile.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { documentExhibit, isRunDocument } from './documentExhibit.ts';
-import type { Exhibit } from './exhibit.ts';
+import type { LabInput } from './exhibit.ts';
 import { ownExhibit } from './ownExhibit.ts';
-import { mount } from './standIns/fs.ts';
+import { mount } from './shims/fs.ts';
 
 export interface Files {
   scenarioText(run: PreparedRun, seed: number): string;
   /** Path → content; a text is what is wrong with them. */
-  read(files: ReadonlyMap<string, Uint8Array>): Exhibit | string;
+  read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
 }
 
 /** What stands for a password, see `withoutSecrets`. */
@@ -35,7 +35,7 @@ function targetIn(paths: readonly string[]): string {
   return paths.every((path) => path.startsWith(`${top}/`)) ? top : '.';
 }
 
-export function read(files: ReadonlyMap<string, Uint8Array>): Exhibit | string {
+export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string {
   mount(files);
   try {
     const target = targetIn([...files.keys()]);

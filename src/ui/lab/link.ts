@@ -1,7 +1,7 @@
 /** An exhibit as the end of an address, which holds all of it. */
 
 import { fromPlainText, plainText } from '../../util/text/plainText.ts';
-import type { Exhibit } from './exhibit.ts';
+import type { LabInput } from './exhibit.ts';
 
 const PREFIX = '#run=';
 
@@ -13,17 +13,17 @@ async function through(
   return new Uint8Array(await new Response(piped).arrayBuffer());
 }
 
-export async function linkText(exhibit: Exhibit): Promise<string> {
+export async function linkText(exhibit: LabInput): Promise<string> {
   const bytes = await through(new CompressionStream('deflate-raw'), plainText(exhibit));
   const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return PREFIX + btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** Null: the address names no run. */
-export async function readLink(hash: string): Promise<Exhibit | null> {
+export async function readLink(hash: string): Promise<LabInput | null> {
   if (!hash.startsWith(PREFIX)) return null;
   const letters = atob(hash.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
   const text = new TextDecoder().decode(await through(new DecompressionStream('deflate-raw'), bytes));
-  return fromPlainText<Exhibit>(text);
+  return fromPlainText<LabInput>(text);
 }

@@ -1,5 +1,5 @@
 /** Passwords in commands, as somebody types them in a timeline or at redis-cli. */
-import { type CommandNames, commandOf as knownCommand } from '../../../models/redis/renaming.ts';
+import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
 import { parseCli } from '../../domain/redis-cli/cliOptions.ts';
 import { quotedText, wordsOf } from '../../util/text/quotedWords.ts';
 

@@ -1,7 +1,7 @@
 /** All that the page shows of one run, made in its worker: first the film, then what is to be said of it. */
 
 import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
-import { type Film, LEAD_MS } from '../../analysis/trace/film.ts';
+import { LEAD_MS, type Trace } from '../../analysis/trace/film.ts';
 import { messageTable } from '../../analysis/trace/messageTable.ts';
 import { mayTakeAway } from '../../domain/document/actions/actions.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
@@ -20,7 +20,7 @@ export interface Story {
 }
 
 export interface Showing extends Story {
-  readonly film: Film;
+  readonly film: Trace;
 }
 
 export function storyOf(prepared: PreparedRun, seed: number, document: RunDocument): Story {

@@ -1,5 +1,5 @@
 /** What is to be seen of each node at an instant: the words beside it, and what its shape says. */
-import type { Film, Track } from '../../analysis/trace/film.ts';
+import type { Trace, Track } from '../../analysis/trace/film.ts';
 import type { ClientShot, SentinelShot, ServerShot } from '../../analysis/trace/shots.ts';
 import { list, roughly } from '../../util/text/numbers.ts';
 import { wordsAfterName } from './plainWords.ts';
@@ -39,7 +39,7 @@ export function shotAt<Shot>(track: Track<Shot>, t: number): { readonly t: numbe
 }
 
 /** Of several masters the one that Sentinels last changed their minds about. */
-export function subjectAt({ sentinels }: Film, t: number): string {
+export function subjectAt({ sentinels }: Trace, t: number): string {
   let subject = '';
   let latest = Number.NEGATIVE_INFINITY;
   for (const opinions of Object.values(sentinels)) {
@@ -54,14 +54,14 @@ export function subjectAt({ sentinels }: Film, t: number): string {
 }
 
 /** Writes that this server acknowledges now, and that will be gone. */
-function loses(film: Film, server: string, t: number): boolean {
+function loses(film: Trace, server: string, t: number): boolean {
   return film.document.clients.some(({ name, lost }) => {
     if (lost === null || lost.first === null || t < lost.first || t > lost.last!) return false;
     return shotAt(film.clients[name]!, t).shot.server === server;
   });
 }
 
-export function serverSight(film: Film, name: string, t: number): ServerSight {
+export function serverSight(film: Trace, name: string, t: number): ServerSight {
   const { shot } = shotAt(film.servers[name]!, t);
   const { life, role, master } = shot;
   if (life === 'down')
@@ -106,7 +106,7 @@ const REFUSALS: Readonly<Record<NonNullable<ServerShot['refuses']>, string>> = {
   READONLY: 'refuses writes',
 };
 
-function masterSight(film: Film, name: string, t: number, shot: ServerShot, frozen: string): ServerSight {
+function masterSight(film: Trace, name: string, t: number, shot: ServerShot, frozen: string): ServerSight {
   if (frozen !== '') return { shape: 'refuses', head: 'master', detail: frozen, brief: frozen, tone: 'bad' };
   if (shot.refuses !== null)
     return {
@@ -136,13 +136,13 @@ function masterSight(film: Film, name: string, t: number, shot: ServerShot, froz
 /** Shorter silences are the rhythm of PING. */
 const NOTED_MS = 900;
 
-export function silentFor({ sentinels }: Film, name: string, master: string, t: number): number {
+export function silentFor({ sentinels }: Trace, name: string, master: string, t: number): number {
   const silences = sentinels[name]?.[master]?.silences ?? [];
   const span = silences.find(([from, to]) => from <= t && t < to);
   return span === undefined ? 0 : t - span[0];
 }
 
-export function sentinelSight(film: Film, name: string, master: string, t: number): SentinelSight {
+export function sentinelSight(film: Trace, name: string, master: string, t: number): SentinelSight {
   const track = film.sentinels[name]?.[master]?.track;
   const shot = track === undefined || track.length === 0 ? null : shotAt(track, t).shot;
   if (shot === null)
@@ -196,7 +196,7 @@ function opinionWords(shot: SentinelShot, silentMs: number): Pick<Sight, 'detail
 }
 
 /** What a client's last attempts came to. */
-export function clientSight(film: Film, name: string, t: number): Sight {
+export function clientSight(film: Trace, name: string, t: number): Sight {
   const { server, everyMs, failure } = shotAt<ClientShot>(film.clients[name]!, t).shot;
   const gaps = film.document.clients.find((each) => each.name === name)?.gaps ?? [];
   const says = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
@@ -215,7 +215,7 @@ const isWell = ({ life, role, link, isFed, refuses, isolation }: ServerShot) =>
   life === 'running' && isolation === 0 && (role === 'master' ? refuses === null : link === 'up' && isFed);
 
 /** Servers that do not do their work, and Sentinels that hear nothing, each with what is to be seen of it, as a sentence. */
-export function unwellAt(film: Film, t: number): string[] {
+export function unwellAt(film: Trace, t: number): string[] {
   const servers = Object.entries(film.servers).flatMap(([name, track]) => {
     if (isWell(shotAt(track, t).shot)) return [];
     const { head, detail } = serverSight(film, name, t);

@@ -1,5 +1,7 @@
 /** What a changed past came to, against what was. */
+
 import { FIGURES, type FigureName, type Figures } from '../../domain/metrics/figures.ts';
+import { gapsOfAll } from '../../domain/metrics/outage.ts';
 import { count, span, thousands } from '../../util/text/numbers.ts';
 import type { Showing } from './showing.ts';
 
@@ -44,7 +46,7 @@ export function longestWait({ figures, phases, film }: Showing): Wait | null {
   const detect = phases?.phases.find(({ name }) => name === 'detect');
   const failover = failovers.find(({ promotedAt }) => promotedAt !== null);
   if (phases === null || detect === undefined || failover === undefined) return null;
-  const gaps = clients.flatMap((client) => client.gaps);
+  const gaps = gapsOfAll(clients);
   const [from, to] = gaps.find((gap) => Math.abs(gap[1] - gap[0] - figures.downtime!) < 1) ?? [0, 0];
   const heldAt = phases.startAt + detect.ms;
   const isSpanned = from <= phases.startAt && to >= heldAt && to < durationMs - 1;

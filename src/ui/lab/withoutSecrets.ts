@@ -3,7 +3,7 @@
  * and nobody else.
  */
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { type CommandNames, commandNames, type Renaming } from '../../../models/redis/renaming.ts';
+import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
 import {
   cliWithout,
   commandWithout,

@@ -1,10 +1,12 @@
 /** A fire drill: something is wrong, the clock runs, and nobody says what it is. */
+
 import { below, bitsOf } from '../../../models/random.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
-import type { Verb } from '../../domain/scenario/scenario.ts';
+import { longestOutageMs } from '../../domain/metrics/outage.ts';
+import { crash, type Fault, pause, wrongMasterauth } from '../../experiment/faults/catalogue.ts';
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
-import { isInOrder } from '../../simulation/run/inOrder.ts';
+import { isHealthy } from '../../simulation/run/health.ts';
 import { count, list, span } from '../../util/text/numbers.ts';
 import { labelled, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 import type { Session } from './session.ts';
@@ -16,7 +18,7 @@ interface Trouble {
   readonly was: (nodes: Nodes) => string;
   /** What puts it right. */
   readonly cure: (nodes: Nodes) => string;
-  readonly verbs: (nodes: Nodes) => readonly Verb[];
+  readonly faults: (nodes: Nodes) => readonly Fault[];
   readonly fits?: (nodes: Nodes) => boolean;
 }
 
@@ -27,7 +29,6 @@ interface Nodes {
 }
 
 const majority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
-const kill = (target: readonly string[]): Verb => ({ do: 'kill', target });
 
 /** The usual cases of a troubleshooting chapter. */
 const TROUBLES: readonly Trouble[] = [
@@ -35,44 +36,41 @@ const TROUBLES: readonly Trouble[] = [
     was: ({ master }) => `${master}, the master, was killed`,
     cure: ({ master, sentinels }) =>
       `start ${master} again${sentinels.length === 0 ? '' : ': once a replica has taken over, it joins as a replica'}`,
-    verbs: ({ master }) => [kill([master])],
+    faults: ({ master }) => [crash([master])],
   },
   {
     was: ({ master }) =>
       `${master}, the master, hung: it was frozen (SIGSTOP), as a stuck disk or machine does it`,
     cure: ({ master }) => `restart ${master}`,
-    verbs: ({ master }) => [{ do: 'pause', target: [master], forUs: null }],
+    faults: ({ master }) => [pause([master])],
   },
   {
     was: (nodes) =>
       `${list(majority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
     cure: (nodes) =>
       `start ${list(majority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
-    verbs: (nodes) => [kill(majority(nodes)), kill([nodes.master])],
+    faults: (nodes) => [crash(majority(nodes)), crash([nodes.master])],
     fits: ({ sentinels }) => sentinels.length > 1,
   },
   {
     was: ({ replicas }) =>
       `${list(replicas)}, all that followed the master, ${replicas.length === 1 ? 'was' : 'were'} killed`,
     cure: ({ replicas }) => `start ${list(replicas)}`,
-    verbs: ({ replicas }) => [kill(replicas)],
+    faults: ({ replicas }) => [crash(replicas)],
     fits: ({ replicas }) => replicas.length > 0,
   },
   {
     was: ({ replicas: [replica] }) =>
       `${replica} was given a wrong password for its master, and lost its link`,
     cure: ({ replicas: [replica] }) => `CONFIG SET masterauth at ${replica}, or restart it`,
-    verbs: ({ replicas: [replica] }) => [
-      { do: 'command', target: [replica!], words: ['CONFIG', 'SET', 'masterauth', 'changeme'] },
-      { do: 'command', target: [replica!], words: ['CLIENT', 'KILL', 'TYPE', 'master'] },
-    ],
+    faults: ({ replicas: [replica] }) => [wrongMasterauth([replica!])],
     fits: ({ replicas }) => replicas.length > 0,
   },
 ];
 
 /** What it cost an application that writes. */
 function costOf({ name, gaps, lost }: RunClient): (readonly [string, string])[] {
-  const longest = Math.max(0, ...gaps.map(([from, to]) => to - Math.max(0, from)));
+  const longest = longestOutageMs.clippedAtZero(gaps);
   const lostCount = lost?.count ?? 0;
   return [
     [
@@ -102,7 +100,7 @@ export class Drill {
     };
     const fitting = TROUBLES.filter(({ fits }) => fits?.(this.#nodes) ?? true);
     this.#trouble = fitting[below(bitsOf(this.#seed, 'drill'), fitting.length)]!;
-    for (const verb of this.#trouble.verbs(this.#nodes)) {
+    for (const verb of this.#trouble.faults(this.#nodes).flatMap(({ begin }) => begin)) {
       const box = 'target' in verb ? site.boxOf(verb.target[0]!) : undefined;
       if (verb.do === 'pause' && box !== undefined) site.pause(box);
       else play.do(verb);
@@ -110,7 +108,7 @@ export class Drill {
   }
 
   isOver({ host }: Session): boolean {
-    return isInOrder(host.site.play.cluster, this.#nodes.master);
+    return isHealthy(host.site.play.cluster, this.#nodes.master);
   }
 
   /** What it was, how long it took and what it cost. */

@@ -3,8 +3,8 @@ import type { EventName } from '../../../models/events.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
 import { namingOf } from '../../simulation/run/lazyDocument.ts';
-import type { Play } from '../../simulation/run/play.ts';
 import { toRunEvents } from '../../simulation/run/recorder.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import { list, moment } from '../../util/text/numbers.ts';
 import type { Paint } from '../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
@@ -72,10 +72,10 @@ function linesOf(item: Item, deployment: Deployment, paint: Paint): string[] {
 
 /** Tells what is new each time that it is asked. */
 export class News {
-  readonly #play: Play;
+  readonly #play: Simulation;
   #seen = 0;
 
-  constructor(play: Play) {
+  constructor(play: Simulation) {
     this.#play = play;
     this.skip();
   }

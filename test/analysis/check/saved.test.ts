@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingsOf } from '../../../src/analysis/check/findings.ts';
 import { inspect } from '../../../src/analysis/check/inspect.ts';
-import { longestGapMs } from '../../../src/domain/metrics/figures.ts';
+import { downtimeMs } from '../../../src/domain/metrics/outage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { saveRuns } from '../../../src/ui/cli/savedRuns.ts';
@@ -31,7 +31,7 @@ test.each(CHANGED)('%s: the saved scenario has the figures of the finding', (id)
   const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
   const [client] = document.clients;
   if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
-  else expect(Math.round(longestGapMs([client!]))).toBe(played!.withoutWritesMs);
+  else expect(Math.round(downtimeMs([client!]))).toBe(played!.withoutWritesMs);
 });
 
 test('a run behind two findings is saved once, and no password with it', () => {

@@ -1,6 +1,6 @@
 /** Scenarios in which something stands in the way of a failover, one for each thing. */
 
-import type { ForGood } from '../../../src/analysis/explain/forGood.ts';
+import type { PermanentBlocker } from '../../../src/analysis/explain/forGood.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 
@@ -90,7 +90,7 @@ const GHOSTS = [1, 2, 3, 4].map(
 const BY_HOST = { published: { '10.0.0.9:6379': 'r1' }, gateway: '172.18.0.1' };
 
 /** What lets nobody ever take over: its setting, the same after what is advised, and some words of the reason. */
-export const HOPELESS: Readonly<Record<ForGood, readonly [Setting, Setting, string]>> = {
+export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Setting, string]>> = {
   'few-sentinels': [
     { sentinels: 1 },
     { sentinels: 1, quorum: 1 },

@@ -11,8 +11,8 @@ import { splitView } from '../../../src/domain/metrics/splitView.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { OBSTACLES, scenario } from './scenarios.ts';
 
 const obstacle = fc.constantFrom(...Object.keys(OBSTACLES));
@@ -201,7 +201,7 @@ it('S-SELECT-2 no replica is fit for its link: REPLICAOF NO ONE where it is advi
   const prepared = prepare('examples/surprises/sentinels-start-late.yaml');
   const advised = explainRun(prepared, 1).findings.flatMap(({ toChange }) => toChange);
   expect(advised).toContainEqual(expect.stringMatching(/^REPLICAOF NO ONE at the one of r2 and r3/));
-  const play = new Play(lengthened(prepared, 150_000), 1);
+  const play = new Simulation(lengthened(prepared, 150_000), 1);
   const verb = { do: 'command', target: ['r2'], words: ['REPLICAOF', 'NO', 'ONE'] } as const;
   play.add({ atUs: prepared.scenario.durationUs, verb });
   play.runTo();

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../src/analysis/study/answer.ts';
 import { explore } from '../../../src/analysis/study/explore.ts';
-import type { Player } from '../../../src/analysis/study/jobs.ts';
+import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
 import { remembering } from '../../../src/analysis/study/store.ts';
 import type { Study } from '../../../src/analysis/study/study.ts';
-import { playJob } from '../../../src/analysis/study/work.ts';
-import { PRESETS } from '../../../src/experiment/faults/faults.ts';
+import { runJob } from '../../../src/analysis/study/work.ts';
+import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { studyOf } from './asking.ts';
 import { inOrder } from './players.ts';
@@ -15,13 +15,13 @@ import { inOrder } from './players.ts';
 const stop = new AbortController().signal;
 
 /** Plays in this process, the last job first. */
-function backwards(): Player & { played: number } {
+function backwards(): JobExecutor & { played: number } {
   const player = {
     played: 0,
-    async *play(jobs: Parameters<Player['play']>[0]) {
+    async *play(jobs: Parameters<JobExecutor['play']>[0]) {
       for (const job of jobs.toReversed()) {
         player.played++;
-        yield playJob(job);
+        yield runJob(job);
       }
     },
     close: async () => {},
@@ -29,7 +29,7 @@ function backwards(): Player & { played: number } {
   return player;
 }
 
-async function answerTo(study: Study, player: Player): Promise<Answer> {
+async function answerTo(study: Study, player: JobExecutor): Promise<Answer> {
   let last: Answer | null = null;
   for await (const answer of explore(study, { player, stop })) last = answer;
   return last!;

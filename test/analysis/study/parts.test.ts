@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { jobsOf, jobsOfPart, missingIn, playPart, runsOfJobs } from '../../../src/analysis/study/parts.ts';
 import { readResults, remembering } from '../../../src/analysis/study/store.ts';
-import { PRESETS } from '../../../src/experiment/faults/faults.ts';
+import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { studyOf } from './asking.ts';

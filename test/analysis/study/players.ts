@@ -1,10 +1,10 @@
 /** Players for studies that need no other processes. */
-import type { Player } from '../../../src/analysis/study/jobs.ts';
-import { playJob } from '../../../src/analysis/study/work.ts';
+import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
+import { runJob } from '../../../src/analysis/study/work.ts';
 
-export const inOrder: Player = {
+export const inOrder: JobExecutor = {
   async *play(jobs) {
-    for (const job of jobs) yield playJob(job);
+    for (const job of jobs) yield runJob(job);
   },
   close: async () => {},
 };

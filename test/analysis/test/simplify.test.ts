@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { simplify } from '../../../src/analysis/test/simplify.ts';
-import type { TimelineEntry, Verb } from '../../../src/domain/scenario/scenario.ts';
+import type { Action, TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 
 const S = 1_000_000;
 
-function entry(atUs: number, verb: Verb): TimelineEntry {
+function entry(atUs: number, verb: Action): TimelineEntry {
   return { atUs, verb };
 }
 

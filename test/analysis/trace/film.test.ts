@@ -4,8 +4,8 @@ import { filmOf } from '../../../src/analysis/trace/film.ts';
 import { MESSAGE_KINDS } from '../../../src/analysis/trace/messageKinds.ts';
 import { traceLines } from '../../../src/analysis/trace/trace.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const prepared = prepare('examples/scenarios/master-kill.yaml');
 const film = filmOf(prepared, 1);
@@ -45,7 +45,7 @@ test('S-VOTE-2 each vote that was given crosses the network and comes back', () 
 });
 
 test('messages to a dead server never arrive; every answer comes after its question has arrived', () => {
-  const play = new Play(prepared, 1);
+  const play = new Simulation(prepared, 1);
   const log = new ExchangeLog(0);
   play.cluster.world.traffic = log;
   play.runTo(8_000_000);

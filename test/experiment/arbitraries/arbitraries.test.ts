@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { actionSchemas } from '../../../src/domain/scenario/actionSyntax.ts';
 import { entryValue } from '../../../src/domain/scenario/timeline.ts';
-import { verbSchemas } from '../../../src/domain/scenario/written.ts';
 import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faults.ts';
 import { phasedRunOf } from '../../../src/experiment/arbitraries/phases.ts';
@@ -31,7 +31,7 @@ test('every verb of a timeline is drawn, on nodes, boxes and roles', () => {
     .sample(clusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
   // What redis-cli would send is drawn as commands.
-  const verbs = Object.keys(verbSchemas()).filter((name) => name !== 'redis-cli');
+  const verbs = Object.keys(actionSchemas()).filter((name) => name !== 'redis-cli');
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(verbs));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>

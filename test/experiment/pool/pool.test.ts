@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Job, JobResult } from '../../../src/analysis/study/jobs.ts';
 import { jobsOf } from '../../../src/analysis/study/parts.ts';
-import { playJob } from '../../../src/analysis/study/work.ts';
+import { runJob } from '../../../src/analysis/study/work.ts';
 import { Pool } from '../../../src/experiment/pool/pool.ts';
 import { studyOf } from '../../analysis/study/asking.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -66,6 +66,6 @@ test('an error in another process reaches whoever asked, and the next task is ca
   const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, 1);
   const [job] = jobsOf(studyOf(['down-after-milliseconds=5s'], {}, 1));
   await expect(pool.run({ ...job!, cluster: '{' })).rejects.toThrow('JSON');
-  expect(await pool.run(job!)).toEqual(playJob(job!));
+  expect(await pool.run(job!)).toEqual(runJob(job!));
   pool.close();
 });

@@ -8,8 +8,8 @@ import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { mastersOf } from '../../../src/simulation/run/groups.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
 import { diagnosticsOf } from '../../support/workspace.ts';
 
@@ -95,7 +95,10 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
 
   test.each(Object.entries(expected.startedAgain ?? {}))('%s starts again as a %s', (node, role) => {
     const { scenario } = prepare(folder);
-    const play = new Play({ scenario: { ...scenario, timeline: [] }, isDeployment: false, path: '' }, 1);
+    const play = new Simulation(
+      { scenario: { ...scenario, timeline: [] }, isDeployment: false, path: '' },
+      1,
+    );
     play.runTo(0);
     for (const verb of ['kill', 'start'] as const) {
       play.do({ do: verb, target: [node] });

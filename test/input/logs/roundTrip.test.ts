@@ -6,14 +6,14 @@ import { faultsAround } from '../../../src/experiment/arbitraries/faults.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { importLogs } from '../../../src/input/logs/importLogs.ts';
 import { logOf } from '../../../src/simulation/console/logs.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
 const { deployment } = example.scenario;
 const names = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
 const KINDS = ['kill-master', 'kill', 'pause', 'isolate', 'cut', 'failover'] as const;
 
-function imported(play: Play) {
+function imported(play: Simulation) {
   const { world, nameByAddress } = play.cluster;
   const files = names.map((name) => ({ path: `${name}.log`, text: logOf(play, name).join('\n') }));
   const zeroMs = unixUs(play.zeroUs + world.state.machines[0]!.clockOffsetUs) / 1000;
@@ -56,7 +56,7 @@ test('1 master, 2 replicas, 3 sentinels: the logs of a run are imported as the s
   fc.assert(
     fc.property(faulty, ({ timeline, seed }) => {
       const scenario = { ...example.scenario, timeline };
-      const play = new Play({ ...example, isDeployment: false, scenario }, seed, {
+      const play = new Simulation({ ...example, isDeployment: false, scenario }, seed, {
         literalTicks: false,
         keepsLogs: true,
       });

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { redisCli } from '../../../src/simulation/console/redisCli.ts';
-import type { Play } from '../../../src/simulation/run/play.ts';
+import type { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 export interface Heard {
   readonly stdout: string;
@@ -65,7 +65,7 @@ async function until(holds: () => boolean): Promise<void> {
   }
 }
 
-export function typedHere(play: Play, node: string, words: readonly string[], stdin = ''): Heard {
+export function typedHere(play: Simulation, node: string, words: readonly string[], stdin = ''): Heard {
   const { stdout, stderr, exitCode } = redisCli(play, node, words, { stdin, tty: false, env: {} });
   return { stdout, stderr, exitCode };
 }

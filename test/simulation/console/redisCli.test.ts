@@ -4,12 +4,12 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { consolePlay } from '../../../src/simulation/console/consolePlay.ts';
 import { logOf } from '../../../src/simulation/console/logs.ts';
 import { redisCli, type Terminal } from '../../../src/simulation/console/redisCli.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
 const REDISCLI_AUTH = example.scenario.deployment.redis[0]!.config.requirepass;
 const open = () => consolePlay(example, 1);
-const type = (play: Play, from: string | undefined, line: string, terminal: Partial<Terminal> = {}) =>
+const type = (play: Simulation, from: string | undefined, line: string, terminal: Partial<Terminal> = {}) =>
   redisCli(play, from, line.split(' '), { stdin: '', tty: false, env: { REDISCLI_AUTH }, ...terminal });
 
 // Texts and exit statuses as redis-cli 7.0.15 has them.
@@ -103,7 +103,7 @@ test('what was typed joins the timeline: it gives the same run again', () => {
   const play = open();
   type(play, 'redis-sentinel-1', '-p 26379 SENTINEL FAILOVER mymaster', { env: {} });
   play.runTo(10_000_000);
-  const again = new Play(play.prepared, play.seed);
+  const again = new Simulation(play.prepared, play.seed);
   again.runTo(10_000_000);
   expect(again.document()).toEqual(play.document());
   expect(play.document().failovers).toMatchObject([{ from: 'redis-master', outcome: 'completed' }]);

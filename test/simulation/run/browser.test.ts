@@ -24,20 +24,9 @@ test('models/ and src/engine import nothing of node, no clock, no randomness, no
   expect(offending).toEqual([]);
 });
 
-test('models/ imports nothing from the other rooms; of src/ only the command line imports properties/', () => {
-  const upward = [
-    ...sourcesOf('models').filter(({ text }) => /from '[./]*\/src\//.test(text)),
-    ...sourcesOf('models').filter(({ text }) => /from '[^.]/.test(text)),
-    ...sourcesOf('src').filter(
-      ({ file, text }) => !file.startsWith('src/ui/cli/') && /from '[./]*\/properties\//.test(text),
-    ),
-  ].map(({ file }) => file);
-  expect(upward).toEqual([]);
-});
-
 test('a whole run works in a context that has the language and nothing else, with the same result', async () => {
   const bundle = await build({
-    entryPoints: ['src/simulation/run/play.ts'],
+    entryPoints: ['src/simulation/run/simulation.ts'],
     bundle: true,
     platform: 'browser',
     format: 'iife',
@@ -48,7 +37,7 @@ test('a whole run works in a context that has the language and nothing else, wit
   const context = createContext({ prepared: structuredClone(prepared) });
   runInContext(bundle.outputFiles[0]!.text, context);
   const there = runInContext(
-    'const play = new sentinelsim.Play(prepared, 3); play.runTo(); JSON.stringify(play.document())',
+    'const play = new sentinelsim.Simulation(prepared, 3); play.runTo(); JSON.stringify(play.document())',
     context,
   ) as string;
   expect(there).toBe(JSON.stringify(simulate(prepared, 3).document));

@@ -22,12 +22,11 @@ const digest = (text: string) => createHash('sha256').update(text).digest('hex')
 
 /** Runs the built program in a worker thread. */
 function documentInWorker(path: string, seed: number): Promise<string> {
-  const base = new URL('../../../dist/src/', import.meta.url).href;
+  const entry = new URL('../../../dist/src/index.js', import.meta.url).href;
   const source = `
     const { parentPort } = require('node:worker_threads');
     (async () => {
-      const { prepare } = await import('${base}run/prepare.js');
-      const { simulate } = await import('${base}run/simulate.js');
+      const { prepare, simulate } = await import('${entry}');
       parentPort.postMessage(JSON.stringify(simulate(prepare('${path}'), ${seed}).document));
     })();`;
   return new Promise((resolve, reject) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Announcement, World } from '../../../src/engine/world.ts';
+import type { SimulationEvent, World } from '../../../src/engine/world.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 import { startDataNodes, startSentinels } from '../../../src/simulation/run/start.ts';
@@ -19,8 +19,8 @@ function failingOver(): World {
   return cluster.world;
 }
 
-function listen(world: World): Announcement[] {
-  const heard: Announcement[] = [];
+function listen(world: World): SimulationEvent[] {
+  const heard: SimulationEvent[] = [];
   world.bus.on('announce', (announcement) => heard.push(announcement));
   return heard;
 }
@@ -45,7 +45,8 @@ test('1 master, 2 replicas, 3 sentinels: a fork can take another future: without
   }
   world.runUntil(world.nowUs + 20 * SECOND_US);
   fork.runUntil(world.nowUs);
-  const switches = (heard: Announcement[]) => heard.filter(({ event }) => event === '+switch-master').length;
+  const switches = (heard: SimulationEvent[]) =>
+    heard.filter(({ event }) => event === '+switch-master').length;
   expect(switches(here)).toBe(3);
   expect(switches(there)).toBe(0);
 });

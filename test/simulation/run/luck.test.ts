@@ -9,7 +9,7 @@ import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../../src/experiment/arbitraries/faults.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { startDataNodes, startSentinels } from '../../../src/simulation/run/start.ts';
 
 const DURATION_MS = 20_000;
@@ -17,7 +17,7 @@ const weather = { latencyUs: 1000, jitterUs: 1000, lossPerMillion: 20_000, overr
 
 /** The whole run document when `untilUs` comes. What it tells of the past is still told at the end of the run. */
 function documentAt(scenario: Scenario, seed: number, untilUs: number): string {
-  const play = new Play({ scenario, isDeployment: false, path: '' }, seed);
+  const play = new Simulation({ scenario, isDeployment: false, path: '' }, seed);
   play.runTo(untilUs - 1);
   const document = play.document();
   play.runTo();

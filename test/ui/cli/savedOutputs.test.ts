@@ -46,7 +46,7 @@ const CALLS = [
 
 function withoutTimings(text) {
   return text
-    .replace(/simulated in .*? real time/g, 'simulated in <time>')
+    .replace(/\s+([\d,]+ s simulated) in .*? real time/g, ' $1')
     .replace(/[\d,.]+ runs (of \d+ s )?a second and core .*/g, '<speed>');
 }
 

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
-import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
@@ -12,21 +11,9 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
 const out = join(folder, 'out');
-const worker = join(folder, 'worker.mjs');
+const worker = resolve('dist/worker.js');
 const DEPLOYMENT = 'examples/redis-ha';
 
-beforeAll(async () => {
-  await build({
-    entryPoints: ['src/ui/cli/worker.ts'],
-    outfile: worker,
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    banner: {
-      js: "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);",
-    },
-  });
-});
 beforeEach(() => rmSync(out, { recursive: true, force: true }));
 
 interface Setting {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { commandNames } from '../../../models/redis/renaming.ts';
+import { commandNames } from '../../../models/renaming.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';

@@ -6,13 +6,13 @@ import { expect, it } from 'vitest';
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
 import { type RedisState, whyWritesRefused } from '../../../models/redis/index.ts';
-import { type Film, filmOf } from '../../../src/analysis/trace/film.ts';
+import { filmOf, type Trace } from '../../../src/analysis/trace/film.ts';
 import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../../src/experiment/arbitraries/printed.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { notedIn } from '../../../src/simulation/run/addresses.ts';
-import { Play } from '../../../src/simulation/run/play.ts';
 import { processOf } from '../../../src/simulation/run/roles.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import {
   clientSight,
   type Sight,
@@ -27,8 +27,8 @@ import { OBSTACLES, WAITS } from '../../analysis/explain/scenarios.ts';
 const SURPRISES = 'examples/surprises';
 
 interface Place {
-  readonly play: Play;
-  readonly film: Film;
+  readonly play: Simulation;
+  readonly film: Trace;
   readonly node: string;
   readonly t: number;
 }
@@ -168,7 +168,7 @@ function isSo(place: Place, text: string): boolean {
   throw new Error(`nobody checks "${text}"`);
 }
 
-function sightsAt(film: Film, t: number): (readonly [string, Sight])[] {
+function sightsAt(film: Trace, t: number): (readonly [string, Sight])[] {
   const master = subjectAt(film, t);
   return [
     ...Object.keys(film.servers).map((node) => [node, serverSight(film, node, t)] as const),
@@ -185,7 +185,7 @@ function untruths({ prepared, seed }: ArbitraryRun, part: number): string[] {
   const film = filmOf(prepared, seed);
   const { durationMs } = film.document;
   const t = part * durationMs;
-  const play = new Play(prepared, seed);
+  const play = new Simulation(prepared, seed);
   play.runTo(Math.round((t - lateMs(durationMs)) * 1000));
   let doubted = sightsAt(film, t).flatMap(([node, sight]) =>
     sayings(sight, node).map((text) => ({ node, text })),
@@ -221,7 +221,7 @@ it.each([
   600_000,
 );
 
-function* films(): Generator<Film> {
+function* films(): Generator<Trace> {
   for (const make of [...Object.values(OBSTACLES), ...Object.values(WAITS)]) yield filmOf(make(), 1);
   for (const file of readdirSync(SURPRISES)) yield filmOf(prepare(join(SURPRISES, file)), 1);
 }

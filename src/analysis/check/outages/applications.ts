@@ -1,18 +1,22 @@
 /** Outages that an application makes longer than Redis does. */
+
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
+import { gapsOfAll, totalOutageMs } from '../../../domain/metrics/outage.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
 import type { Cost } from '../../../input/lint/fault.ts';
 import { count, list, span } from '../../../util/text/numbers.ts';
 import {
   areBack,
-  at,
+  beginAtMs,
   death,
   die,
+  duringMs,
+  type FaultContext,
   gapIn,
   inSeconds,
   type Outage,
   restart,
-  type Scene,
   whole,
 } from './outage.ts';
 
@@ -21,7 +25,7 @@ const PATIENCE_MS = 120_000;
 const ASTRAY_MS = 10_000;
 
 /** Another master is there long before the application writes to it. */
-function latecomer(run: RunDocument, { application }: Scene, what: string): Cost | null {
+function latecomer(run: RunDocument, { application }: FaultContext, what: string): Cost | null {
   const [first] = promotionsOf(run);
   if (first === undefined) return null;
   const { ms, isOpen, text: lasts } = gapIn(run);
@@ -35,7 +39,7 @@ export const APPLICATIONS = {
     course: ({ master, awayMs, timeoutMs }) => {
       const forMs = Math.max(awayMs, timeoutMs);
       return {
-        timeline: [at(0, { do: 'isolate', target: [master], forUs: 1000 * forMs })],
+        timeline: duringMs(faults.isolate([master]), 0, forMs),
         lastsMs: forMs + 10_000,
         pauseAtMs: 0,
         client: { timeoutUs: 1000 * timeoutMs },
@@ -45,7 +49,7 @@ export const APPLICATIONS = {
   },
   'as-it-comes': {
     course: ({ master, library }) => ({
-      timeline: [at(0, { do: 'power-off', target: [master] })],
+      timeline: beginAtMs(faults.powerOff([master]), 0),
       lastsMs: PATIENCE_MS,
       pauseAtMs: 0,
       client: { library: { like: library, options: {} } },
@@ -70,8 +74,7 @@ export const APPLICATIONS = {
       client: { discover: null, connect: scene.master },
     }),
     cost: ({ clients, durationMs }, { master, application }) => {
-      const gaps = clients.flatMap((client) => client.gaps).filter(([, to]) => to > 0);
-      const withoutWritesMs = Math.round(gaps.reduce((sum, [from, to]) => sum + to - Math.max(0, from), 0));
+      const withoutWritesMs = Math.round(totalOutageMs.clippedAtZero(gapsOfAll(clients)));
       return {
         text: `${master} dies: of the next ${inSeconds(durationMs)}, ${application} cannot write for ${span(withoutWritesMs)}`,
         withoutWritesMs,

@@ -1,12 +1,16 @@
 /** Outages of the first master, and of those that watch it. */
+
 import { promotionsOf } from '../../../domain/metrics/figures.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
 import { list, setting, span } from '../../../util/text/numbers.ts';
 import {
   AFTERMATH_MS,
   areBack,
-  at,
+  beginAtMs,
   death,
   die,
+  duringMs,
+  endAtMs,
   losses,
   type Outage,
   pause,
@@ -50,7 +54,7 @@ export const FIRST = {
     course({ master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
-      const timeline = [at(0, { do: 'kill', target: [master] }), ...restart(replicas, 0, backMs)];
+      const timeline = [...beginAtMs(faults.crash([master]), 0), ...restart(replicas, 0, backMs)];
       return { timeline, lastsMs: backMs + AFTERMATH_MS, pauseAtMs: 0 };
     },
     cost(run, { master, servers, downAfterMs }) {
@@ -84,7 +88,7 @@ export const FIRST = {
   },
   'cut-off': {
     course: ({ master, awayMs }) => ({
-      timeline: [at(0, { do: 'isolate', target: [master], forUs: 1000 * awayMs })],
+      timeline: duringMs(faults.isolate([master]), 0, awayMs),
       lastsMs: awayMs + 20_000,
       client: { at: master, discover: null, connect: master },
     }),
@@ -93,7 +97,7 @@ export const FIRST = {
   },
   stall: {
     course: ({ master, downAfterMs }) => ({
-      timeline: [at(0, { do: 'pause', target: [master], forUs: 1000 * (downAfterMs + 1000) })],
+      timeline: duringMs(faults.pause([master]), 0, downAfterMs + 1000),
       lastsMs: downAfterMs + 15_000,
     }),
     cost: (run, { master, downAfterMs }) => {
@@ -104,7 +108,7 @@ export const FIRST = {
   },
   'one-blind': {
     course: ({ master, nodes, awayMs }) => ({
-      timeline: [at(0, { do: 'cut', groups: [nodes, [master]], forUs: 1000 * awayMs })],
+      timeline: duringMs(faults.partition([nodes, [master]]), 0, awayMs),
       lastsMs: awayMs,
     }),
     cost: (run, { master, nodes }) => {
@@ -118,20 +122,18 @@ export const FIRST = {
   'name-gone': {
     isOfFailovers: true,
     course: (scene) => {
-      const target = [scene.master];
       const { timeline, ...others } = death(scene);
-      const names = (atMs: number, afterUs: number | null) =>
-        at(atMs, { do: 'names', target, afterUs, forUs: null });
+      const dns = faults.dnsFailure([scene.master], 1000 * LOOKUP_MS);
       return {
         ...others,
-        timeline: [names(0, 1000 * LOOKUP_MS), ...timeline, names(scene.awayMs, null)],
+        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, scene.awayMs)],
       };
     },
     cost: (run, scene) => untilReplaced(run, scene, `where a look-up takes ${setting(LOOKUP_MS)} to fail, `),
   },
   emptied: {
     course: ({ master }) => ({
-      timeline: [at(CRASH_MS, { do: 'command', target: [master], words: ['FLUSHALL'] })],
+      timeline: beginAtMs(faults.flushAll([master]), CRASH_MS),
       lastsMs: CRASH_MS + 1000,
     }),
     cost: (run, { master }) => losses(run, `somebody sends FLUSHALL to ${master}`),
@@ -140,8 +142,8 @@ export const FIRST = {
     isOfFailovers: true,
     course: (scene) => {
       const { timeline, ...others } = death({ ...scene, nodes: [scene.master] });
-      const remove = at(0, { do: 'command', target: scene.nodes, words: ['SENTINEL', 'REMOVE', scene.name] });
-      return { ...others, timeline: [remove, ...timeline] };
+      const remove = beginAtMs(faults.removeMaster(scene.nodes, scene.name), 0);
+      return { ...others, timeline: [...remove, ...timeline] };
     },
     cost: (run, scene) =>
       promotionsOf(run).length > 0

@@ -1,20 +1,24 @@
 /** Outages once another server is the master: what only the first one has is missed then. */
+
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { promotionsOf } from '../../../domain/metrics/figures.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
 import { list, setting } from '../../../util/text/numbers.ts';
 import {
   AFTERMATH_MS,
-  at,
+  beginAtMs,
   die,
+  duringMs,
+  endAtMs,
+  type FaultContext,
   gapIn,
   losses,
   type Outage,
   pause,
   RESTART_MS,
   restart,
-  type Scene,
 } from './outage.ts';
 
 /** By then the next master is in its place. */
@@ -24,16 +28,14 @@ const NOTICED_MS = 2000;
 const LATER_MS = 10_000;
 
 /** A replica takes over, if somebody is to. */
-const handOver = ({ name, master, heir, sentinels }: Scene): TimelineEntry[] =>
-  heir === master
-    ? []
-    : [at(0, { do: 'command', target: sentinels.slice(0, 1), words: ['SENTINEL', 'FAILOVER', name] })];
+const handOver = ({ name, master, heir, sentinels }: FaultContext): TimelineEntry[] =>
+  heir === master ? [] : beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0);
 
 /** Whether the one took over that was to. */
-const isHeirMaster = (run: RunDocument, { master, heir }: Scene) =>
+const isHeirMaster = (run: RunDocument, { master, heir }: FaultContext) =>
   heir === master || promotionsOf(run)[0]?.to === heir;
 
-const takesOver = ({ master, heir }: Scene) => (heir === master ? '' : `${heir} takes over; `);
+const takesOver = ({ master, heir }: FaultContext) => (heir === master ? '' : `${heir} takes over; `);
 
 const withServers = (
   deployment: Deployment,
@@ -51,7 +53,7 @@ export const NEXT = {
     isOfFailovers: true,
     course: ({ sentinels, name }) => ({
       timeline: [
-        at(0, { do: 'command', target: sentinels.slice(0, 1), words: ['SENTINEL', 'FAILOVER', name] }),
+        ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
         ...restart(['@master'], SWITCH_MS, RESTART_MS),
       ],
       lastsMs: SWITCH_MS + 2 * AFTERMATH_MS,
@@ -81,10 +83,7 @@ export const NEXT = {
   'new-master-cut-off': {
     isOfFailovers: true,
     course: (scene) => ({
-      timeline: [
-        ...handOver(scene),
-        at(SWITCH_MS, { do: 'isolate', target: [scene.heir], forUs: 1000 * scene.awayMs }),
-      ],
+      timeline: [...handOver(scene), ...duringMs(faults.isolate([scene.heir]), SWITCH_MS, scene.awayMs)],
       lastsMs: SWITCH_MS + scene.awayMs + 20_000,
       client: { at: scene.heir, discover: null, connect: scene.heir, fromUs: 1000 * (SWITCH_MS - 2000) },
     }),
@@ -100,9 +99,9 @@ export const NEXT = {
     isOfFailovers: true,
     course: ({ master, heir, awayMs }) => ({
       timeline: [
-        at(0, { do: 'kill', target: [master] }),
-        at(awayMs, { do: 'kill', target: [heir] }),
-        at(awayMs + LATER_MS, { do: 'start', target: [master] }),
+        ...beginAtMs(faults.crash([master]), 0),
+        ...beginAtMs(faults.crash([heir]), awayMs),
+        ...endAtMs(faults.crash([master]), awayMs + LATER_MS),
       ],
       lastsMs: awayMs + LATER_MS + 2 * AFTERMATH_MS,
     }),
@@ -119,8 +118,8 @@ export const NEXT = {
     course: (scene) => ({
       timeline: [
         ...handOver(scene),
-        at(SWITCH_MS, { do: 'command', target: [scene.heir], words: ['SAVE'] }),
-        at(SWITCH_MS, { do: 'kill', target: scene.nodes }),
+        { atUs: 1000 * SWITCH_MS, verb: { do: 'command', target: [scene.heir], words: ['SAVE'] } },
+        ...beginAtMs(faults.crash(scene.nodes), SWITCH_MS),
         ...restart([scene.heir], SWITCH_MS + LATER_MS, RESTART_MS),
       ],
       lastsMs: SWITCH_MS + 2 * LATER_MS,

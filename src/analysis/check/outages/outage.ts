@@ -1,13 +1,17 @@
 /** An outage that findings are about: what happens to whom, and how a run tells what it cost. */
+
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
-import { longestGapMs, lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
-import type { ClientPlan, TimelineEntry, Verb } from '../../../domain/scenario/scenario.ts';
+import { lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
+import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/metrics/outage.ts';
+import type { ClientPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { crash, type Fault } from '../../../experiment/faults/catalogue.ts';
+import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
 import type { Cost } from '../../../input/lint/fault.ts';
 import { count, list, setting, span } from '../../../util/text/numbers.ts';
 
 /** Whom it befalls. */
-export interface Scene {
+export interface FaultContext {
   /** As its Sentinels call it. */
   readonly name: string;
   readonly master: string;
@@ -26,7 +30,7 @@ export interface Scene {
   readonly library: string;
 }
 
-export interface Course {
+export interface FaultSchedule {
   readonly timeline: readonly TimelineEntry[];
   readonly lastsMs: number;
   /** From then on nobody can write: the run has told all as soon as somebody can again. */
@@ -39,19 +43,21 @@ export interface Outage {
   /** Where the master is lost and nobody takes over anyway, it has nothing to say. */
   readonly isOfFailovers?: true;
   /** What the deployment has become by then. */
-  readonly changed?: (deployment: Deployment, scene: Scene) => Deployment;
-  readonly course: (scene: Scene) => Course;
+  readonly changed?: (deployment: Deployment, scene: FaultContext) => Deployment;
+  readonly course: (scene: FaultContext) => FaultSchedule;
   /** Null: the run showed nothing of what the rule is about. */
-  readonly cost: (run: RunDocument, scene: Scene) => Cost | null;
+  readonly cost: (run: RunDocument, scene: FaultContext) => Cost | null;
 }
 
-export const at = (atMs: number, verb: Verb): TimelineEntry => ({ atUs: 1000 * atMs, verb });
+/** The scheduling functions of the fault catalogue, with times in ms. */
+export const beginAtMs = (fault: Fault, atMs: number): TimelineEntry[] => beginAt(fault, 1000 * atMs);
+export const endAtMs = (fault: Fault, atMs: number): TimelineEntry[] => endAt(fault, 1000 * atMs);
+export const duringMs = (fault: Fault, atMs: number, forMs: number): TimelineEntry[] =>
+  during(fault, 1000 * atMs, 1000 * forMs);
 
-/** Nodes die, and are started again so much later. */
-export const restart = (target: readonly string[], atMs: number, afterMs: number): TimelineEntry[] => [
-  at(atMs, { do: 'kill', target }),
-  at(atMs + afterMs, { do: 'start', target }),
-];
+/** Nodes crash, and start again `afterMs` later. */
+export const restart = (target: readonly string[], atMs: number, afterMs: number): TimelineEntry[] =>
+  duringMs(crash(target), atMs, afterMs);
 
 /** For what comes of a node that is back. */
 export const AFTERMATH_MS = 30_000;
@@ -65,14 +71,14 @@ export const areBack = (nodes: readonly string[], afterMs: number) =>
 
 export const inSeconds = (ms: number) => `${Math.floor(ms / 1000)} s`;
 
-export function death({ nodes, master, awayMs }: Scene): Course {
+export function death({ nodes, master, awayMs }: FaultContext): FaultSchedule {
   const timeline = restart(nodes, 0, awayMs);
   const lastsMs = awayMs + AFTERMATH_MS;
   return nodes.includes(master) ? { timeline, lastsMs, pauseAtMs: 0 } : { timeline, lastsMs };
 }
 
 /** To its end, whatever it has told by then. */
-export const whole = ({ timeline, lastsMs }: Course): Course => ({ timeline, lastsMs });
+export const whole = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({ timeline, lastsMs });
 
 interface Pause {
   readonly fromMs?: number;
@@ -89,8 +95,8 @@ interface Gap {
 
 /** The longest time without writes, of those that end after an instant. */
 export function gapIn({ clients, durationMs }: RunDocument, fromMs = 0): Gap {
-  const gaps = clients.flatMap((client) => client.gaps.filter(([, to]) => to > fromMs));
-  const ms = Math.round(longestGapMs([{ gaps }]));
+  const gaps = gapsEndingAfter(gapsOfAll(clients), fromMs);
+  const ms = Math.round(longestOutageMs.wholeGap(gaps));
   const isOpen = gaps.some(([, to]) => to >= durationMs);
   return { ms, isOpen, text: isOpen ? `over ${inSeconds(ms)}` : span(ms) };
 }
@@ -105,7 +111,7 @@ export function pause(run: RunDocument, what: string, { fromMs = 0, isInVain = f
 }
 
 /** Of a master that dies, the time until another one is there, or until it is back. */
-export function untilReplaced(run: RunDocument, { nodes, awayMs }: Scene, how = ''): Cost {
+export function untilReplaced(run: RunDocument, { nodes, awayMs }: FaultContext, how = ''): Cost {
   const isInVain = promotionsOf(run).length === 0;
   return pause(run, `${how}${die(nodes)}${isInVain ? ` and ${areBack(nodes, awayMs)}` : ''}`, { isInVain });
 }

@@ -1,7 +1,11 @@
 /** What a cluster can prove of its checklist: how it is built, how it stands, and how it bears a crash and a cut. */
+
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
-import type { Look } from '../../../experiment/host/site/look.ts';
+import { lostWritesOf } from '../../../domain/metrics/figures.ts';
+import { isolate } from '../../../experiment/faults/catalogue.ts';
+import { during } from '../../../experiment/faults/schedule.ts';
+import type { Look } from '../../../experiment/host/containers/look.ts';
 import { failoverTest } from '../../../simulation/run/failoverTest.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
@@ -39,7 +43,7 @@ export function evidenceOf(
   const scenario = failoverTest(deployment);
   const master =
     deployment.redis.find(({ config }) => config.replicaof === null)?.name ?? deployment.redis[0]!.name;
-  const isolate = { atUs: 0, verb: { do: 'isolate', target: [master], forUs: CUT_MS * 1000 } } as const;
+  const timeline = during(isolate([master]), 0, CUT_MS * 1000);
   // Who is cut off with the master goes on writing to it.
   const clients = scenario.clients.map((client) => ({
     ...client,
@@ -52,16 +56,11 @@ export function evidenceOf(
     ...known,
     crash: lazy(() => simulate({ scenario, isDeployment: true, path }, seed)),
     cut: lazy(() =>
-      simulate({ scenario: { ...scenario, clients, timeline: [isolate] }, isDeployment: false, path }, seed),
+      simulate({ scenario: { ...scenario, clients, timeline }, isDeployment: false, path }, seed),
     ),
   };
 }
 
 export function lostIn({ document }: Trial): number {
-  return document.clients.reduce((sum, { lost }) => sum + (lost?.count ?? 0), 0);
-}
-
-/** The longest time without an acknowledged write, in ms. */
-export function longestGapMs({ document }: Trial): number {
-  return Math.max(0, ...document.clients.flatMap(({ gaps }) => gaps.map(([from, to]) => to - from)));
+  return lostWritesOf(document.clients) ?? 0;
 }

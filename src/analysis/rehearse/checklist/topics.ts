@@ -1,6 +1,7 @@
 /** What items of a checklist and claims with a number are about, and how a run answers them. */
+import { downtimeMs } from '../../../domain/metrics/outage.ts';
 import { count, list, span } from '../../../util/text/numbers.ts';
-import { type Evidence, longestGapMs, lostIn } from './evidence.ts';
+import { type Evidence, lostIn } from './evidence.ts';
 
 export interface Answer {
   /** Null: no run can tell. */
@@ -45,7 +46,10 @@ const TOPICS: readonly Topic[] = [
     speaks: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
     isClaim: true,
     answer: (evidence) =>
-      yesOrNo(false, `nobody can write for ${span(longestGapMs(evidence.crash()))} when the master crashes`),
+      yesOrNo(
+        false,
+        `nobody can write for ${span(downtimeMs(evidence.crash().document.clients))} when the master crashes`,
+      ),
   },
   {
     speaks: /\bdata (?:integrity|loss|intact)|\bno (?:data|writes?) (?:is |are )?lost|Datenverlust/i,

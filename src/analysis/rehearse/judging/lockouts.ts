@@ -2,7 +2,7 @@
 import { logIn, needsNoAuth } from '../../../../models/acl/access.ts';
 import type { RedisState } from '../../../../models/redis/index.ts';
 import type { SentinelState } from '../../../../models/sentinel/index.ts';
-import type { Site } from '../../../experiment/host/site/site.ts';
+import type { DockerRuntime } from '../../../experiment/host/containers/site.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
 import { list } from '../../../util/text/numbers.ts';
 import type { StepRun } from '../rehearsal.ts';
@@ -14,7 +14,7 @@ function canLogIn(master: RedisState, password: string): boolean {
 }
 
 /** Those that know a password which their master does not take. */
-export function lockedOut(site: Site): readonly string[] {
+export function lockedOut(site: DockerRuntime): readonly string[] {
   const { redis, sentinels } = site.deployment;
   const states = redis.flatMap(({ name }) => {
     const state = site.stateOf(name);

@@ -15,7 +15,7 @@ export type JobQueue = BullMq.Queue<Job, Played>;
 
 export type Role = 'study' | 'worker';
 
-export interface Office {
+export interface QueueConnection {
   readonly bullmq: typeof BullMq;
   readonly address: QueueAddress;
   /** For everything of BullMQ's. */
@@ -64,7 +64,7 @@ export async function enter(
   wholeBuild: string,
   tell: (text: string) => void,
   stop: AbortSignal,
-): Promise<Office> {
+): Promise<QueueConnection> {
   const { bullmq, ioredis } = await libraries();
   const build = wholeBuild.slice(0, 8);
   let isOpen = true;

@@ -4,9 +4,9 @@
  */
 import { EventEmitter, on } from 'node:events';
 import type { QueueEvents } from 'bullmq';
-import type { Job, JobResult, Player } from '../jobs.ts';
+import type { Job, JobExecutor, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
-import { atMost, enter, type JobQueue, type Office, type Played } from './office.ts';
+import { atMost, enter, type JobQueue, type Played, type QueueConnection } from './office.ts';
 
 /** Jobs in the queue at one time: enough for a hundred cores, and some 10 MB of Redis's memory. */
 const AHEAD = 1000;
@@ -18,13 +18,13 @@ const FAREWELL_MS = 2000;
 /** BullMQ takes no integers, which a hash could be. */
 const idOf = ({ key }: Job) => `job-${key}`;
 
-class QueuePlayer implements Player {
-  readonly #office: Office;
+class QueuePlayer implements JobExecutor {
+  readonly #office: QueueConnection;
   readonly #queue: JobQueue;
   readonly #events: QueueEvents;
   readonly #tell: (text: string) => void;
 
-  constructor(office: Office, tell: (text: string) => void) {
+  constructor(office: QueueConnection, tell: (text: string) => void) {
     const { bullmq, connection, name } = office;
     const defaultJobOptions = { removeOnComplete: true, removeOnFail: true };
     this.#office = office;
@@ -104,7 +104,7 @@ class QueuePlayer implements Player {
   }
 }
 
-async function tellOfNobody({ address: { text }, count }: Office, tell: (text: string) => void) {
+async function tellOfNobody({ address: { text }, count }: QueueConnection, tell: (text: string) => void) {
   if ((await count('worker')) === 0)
     tell(`No worker is at ${text} yet. On each machine that shall help: sentinelsim worker ${text}`);
 }
@@ -115,7 +115,7 @@ export async function onQueue(
   build: string,
   tell: (text: string) => void,
   stop: AbortSignal,
-): Promise<Player> {
+): Promise<JobExecutor> {
   const office = await enter('study', address, build, tell, stop);
   await tellOfNobody(office, tell);
   return new QueuePlayer(office, tell);

@@ -2,21 +2,21 @@
 import { lookUp } from '../../../../models/lookUp.ts';
 import { DURATION, parseDuration } from '../../../util/text/durations.ts';
 import { list } from '../../../util/text/numbers.ts';
+import type { Action } from '../../scenario/actionSyntax.ts';
 import type { Meaning } from '../../scenario/meaning.ts';
-import type { Verb } from '../../scenario/written.ts';
 import type { RunAction } from '../runDocument.ts';
-import { argumentsOf, type Row, VERBS } from './descriptions.ts';
+import { ACTION_DESCRIPTIONS, type ActionDescription, argumentsOf } from './descriptions.ts';
 
 type Act = Pick<RunAction, 'do' | 'args'>;
 
 /** A verb as a run document has it, without those it is done to. */
-export function actOf(verb: Verb): Act {
+export function actOf(verb: Action): Act {
   return { do: verb.do, args: argumentsOf(verb, [[]]) };
 }
 
 /** What something that was done means; undefined for a verb that only other recorders know. */
 export function meaningOf({ do: name, args }: Act): Meaning | undefined {
-  const means = lookUp<Row<never>>(VERBS, name)?.means;
+  const means = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.means;
   const word = isDuration(args.at(-1)) ? args.at(-2) : args.at(-1);
   return means?.find(({ when }) => when === undefined || when === word);
 }

@@ -2,15 +2,15 @@
 import { durationText } from '../../../util/text/durations.ts';
 import { list } from '../../../util/text/numbers.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
+import type { Action, ActionName, ActionOf } from '../../scenario/actionSyntax.ts';
 import type { LinkConditions } from '../../scenario/conditions.ts';
 import type { Meaning } from '../../scenario/meaning.ts';
-import type { Verb, VerbName, VerbOf } from '../../scenario/written.ts';
 import type { RunAction } from '../runDocument.ts';
 
 /** The node names that an action applies to: one group, two for a link, or none for all nodes. */
 export type Groups = readonly (readonly string[])[];
 
-export interface Row<V extends Verb> {
+export interface ActionDescription<V extends Action> {
   /** The arguments recorded in a run result. Default: the names of the first group. */
   told?(verb: V, groups: Groups): RunAction['args'];
   /** The action also affects the other nodes on the machines of its targets. */
@@ -22,10 +22,10 @@ export interface Row<V extends Verb> {
 
 const between = ([left, right]: Groups, link: string) => `${list(left!)} ${link} ${list(right!)}`;
 
-function cutRow<V extends VerbOf<'cut' | 'cut-one-way'>>(
+function cutRow<V extends ActionOf<'cut' | 'cut-one-way'>>(
   order: (verb: V) => string,
   meaning: Pick<Meaning, 'happens' | 'brief'>,
-): Row<V> {
+): ActionDescription<V> {
   return {
     told: (_, groups) => groups,
     isOnMachines: true,
@@ -34,7 +34,7 @@ function cutRow<V extends VerbOf<'cut' | 'cut-one-way'>>(
   };
 }
 
-export const VERBS: { readonly [Name in VerbName]: Row<VerbOf<Name>> } = {
+export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
   kill: {
     order: ({ target }) => `kill ${list(target)} (SIGKILL)`,
     means: [
@@ -212,9 +212,9 @@ function conditionsWords({ latencyUs, jitterUs, lossPerMillion }: LinkConditions
   return words.join(', ');
 }
 
-export const rowOf = (verb: Verb) => VERBS[verb.do] as Row<Verb>;
+export const descriptionOf = (verb: Action) => ACTION_DESCRIPTIONS[verb.do] as ActionDescription<Action>;
 
 /** What a run document says of a verb that was done to these. */
-export function argumentsOf(verb: Verb, groups: Groups): RunAction['args'] {
-  return rowOf(verb).told?.(verb, groups) ?? groups[0] ?? [];
+export function argumentsOf(verb: Action, groups: Groups): RunAction['args'] {
+  return descriptionOf(verb).told?.(verb, groups) ?? groups[0] ?? [];
 }

@@ -2,12 +2,12 @@
 
 import { list, setting } from '../../../util/text/numbers.ts';
 import { forUsOf, type TimelineEntry } from '../../scenario/scenario.ts';
-import { rowOf } from './descriptions.ts';
+import { descriptionOf } from './descriptions.ts';
 
 /** What an entry does, without its time: `cut r1 off from everyone, for 20 s`. */
 export function entryWords({ verb }: TimelineEntry): string {
   const forUs = forUsOf(verb);
-  const order = rowOf(verb).order(verb);
+  const order = descriptionOf(verb).order(verb);
   return forUs === null ? order : `${order}, for ${setting(forUs / 1000)}`;
 }
 
@@ -20,7 +20,7 @@ function ofSeveral(plainly: string): string {
 export function mishapWords(entry: TimelineEntry): string {
   const { verb } = entry;
   if (verb.do === 'command') return verb.words.join(' ');
-  const plainly = rowOf(verb).means[0].plainly;
+  const plainly = descriptionOf(verb).means[0].plainly;
   if (plainly === undefined || !('target' in verb)) return entryWords(entry);
   const forUs = forUsOf(verb);
   const does = verb.target.length === 1 ? plainly : ofSeveral(plainly);

@@ -1,8 +1,8 @@
 /** `docker compose` and `docker-compose`: the same on services. */
 
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, type Call, failed, has, optionOf, printed, readOptions } from '../shell/call.ts';
-import type { Box } from '../site/box.ts';
 import { stateOf, statusOf } from './containerFields.ts';
 import { logsOf } from './containerViews.ts';
 import { variablesIn } from './docker.ts';
@@ -18,7 +18,7 @@ const NO_SERVICE = (name: string) => failed(`no such service: ${name}`);
 function boxesOf(
   names: readonly string[],
   { site }: DockerHost,
-): { boxes: readonly Box[]; missing?: string } {
+): { boxes: readonly RunningContainer[]; missing?: string } {
   const missing = names.find((name) => !site.boxes.some(({ service }) => service.name === name));
   if (missing !== undefined) return { boxes: [], missing };
   return { boxes: site.boxes.filter(({ service }) => names.length === 0 || names.includes(service.name)) };
@@ -29,7 +29,7 @@ function each(
   names: readonly string[],
   host: DockerHost,
   past: string,
-  act: (boxes: readonly Box[]) => void,
+  act: (boxes: readonly RunningContainer[]) => void,
 ): Answer {
   const { boxes, missing } = boxesOf(names, host);
   if (missing !== undefined) return NO_SERVICE(missing);
@@ -168,7 +168,10 @@ const run: Verb = ({ args, stdin, isShown, isTyped, cwd }, host) => {
 const nothing: Verb = () => printed();
 
 const byNames =
-  (past: string, act: (boxes: readonly Box[], host: DockerHost, graceMs: number | null) => void): Verb =>
+  (
+    past: string,
+    act: (boxes: readonly RunningContainer[], host: DockerHost, graceMs: number | null) => void,
+  ): Verb =>
   ({ args }, host) => {
     const options = readOptions(args, 't timeout s signal', true);
     const graceS = optionOf(options, 't', 'timeout');

@@ -1,7 +1,7 @@
 /** What Docker says of a container: its state, in words and field by field. */
 import { processOf } from '../../../simulation/run/roles.ts';
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import type { Box } from '../site/box.ts';
 import { clockMs } from './tools.ts';
 
 /** `About a minute`, as Docker says it. */
@@ -18,13 +18,16 @@ function spanOf(ms: number): string {
 }
 
 /** One that waits for its next start counts among those that run. */
-export function stateOf(box: Box, { site }: DockerHost): 'paused' | 'running' | 'restarting' | 'exited' {
+export function stateOf(
+  box: RunningContainer,
+  { site }: DockerHost,
+): 'paused' | 'running' | 'restarting' | 'exited' {
   if (site.isRunning(box)) return box.isPaused ? 'paused' : 'running';
   return box.restarts.atMs === null ? 'exited' : 'restarting';
 }
 
 /** `health`: as it was when somebody last looked. */
-export function statusOf(box: Box, host: DockerHost): string {
+export function statusOf(box: RunningContainer, host: DockerHost): string {
   const { site, health } = host;
   const sinceEnd = spanOf(site.nowMs - box.endedMs);
   if (stateOf(box, host) === 'restarting') return `Restarting (${box.exitCode}) ${sinceEnd} ago`;
@@ -37,7 +40,7 @@ export function statusOf(box: Box, host: DockerHost): string {
     : `Up ${since} (${status === 'starting' ? 'health: ' : ''}${status})`;
 }
 
-function portsOf({ service }: Box): string {
+function portsOf({ service }: RunningContainer): string {
   return service.ports
     .filter(({ published }) => published !== null)
     .map(({ address, published, target }) => `${address ?? '0.0.0.0'}:${published}->${target}/tcp`)
@@ -45,7 +48,7 @@ function portsOf({ service }: Box): string {
 }
 
 /** What a container's address is now; empty while it does not run. */
-export function addressOf(box: Box, { site }: DockerHost): string {
+export function addressOf(box: RunningContainer, { site }: DockerHost): string {
   const [node] = box.nodes;
   if (!site.isRunning(box)) return '';
   if (node === undefined) return [...box.place.addresses.values()][0]?.address ?? '';
@@ -54,7 +57,7 @@ export function addressOf(box: Box, { site }: DockerHost): string {
 }
 
 /** None: the container has no health check. */
-function healthFields(box: Box, { health }: DockerHost): Record<string, string> {
+function healthFields(box: RunningContainer, { health }: DockerHost): Record<string, string> {
   const details = health.detailsOf(box);
   if (details === null) return {};
   const each = Object.entries(details).map(([name, value]): [string, string] => [
@@ -65,11 +68,11 @@ function healthFields(box: Box, { health }: DockerHost): Record<string, string> 
 }
 
 /** As `docker inspect` has it. */
-export function policyOf({ service: { restart } }: Box) {
+export function policyOf({ service: { restart } }: RunningContainer) {
   return { Name: restart.name, MaximumRetryCount: restart.retriesMax };
 }
 
-export function fieldsOf(box: Box, host: DockerHost): Record<string, string> {
+export function fieldsOf(box: RunningContainer, host: DockerHost): Record<string, string> {
   const status = stateOf(box, host);
   const isRunning = host.site.isRunning(box);
   const { name, retriesMax } = box.service.restart;

@@ -3,12 +3,12 @@ import { posix } from 'node:path';
 import type { IFileSystem } from 'just-bash/browser';
 import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/files.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
+import type { RunningContainer } from '../containers/box.ts';
+import { containerFiles, type Mounts, mountsOf, VOLUMES } from '../containers/files.ts';
+import { hasProgram } from '../containers/programs.ts';
+import type { DockerRuntime } from '../containers/site.ts';
 import { type Answer, type Command, failed, printed } from '../shell/call.ts';
 import { Shell } from '../shell/shell.ts';
-import type { Box } from '../site/box.ts';
-import { containerFiles, type Mounts, mountsOf, VOLUMES } from '../site/files.ts';
-import { hasProgram } from '../site/programs.ts';
-import type { Site } from '../site/site.ts';
 
 export interface RunOptions {
   readonly stdin: string;
@@ -26,14 +26,14 @@ interface ImageOptions extends RunOptions {
 
 /** The host that they stand on. */
 interface Ground {
-  readonly site: Site;
+  readonly site: DockerRuntime;
   readonly files: ContainerFiles;
   /** The same files, as a shell sees them. */
   readonly fs: IFileSystem;
   /** Programs that are not followed. */
   readonly unfollowed: string[];
   /** The commands that there are in a container; null: in one that runs beside the deployment, on `network`. */
-  commandsIn(box: Box | null, network: string): Readonly<Record<string, Command>>;
+  commandsIn(box: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
 }
 
 /** The files of a new container: the folders that each has. */
@@ -45,13 +45,13 @@ function ownFiles(mounts: ContainerFiles['mounts']): ContainerFiles {
 
 export class ContainerShells {
   readonly #ground: Ground;
-  readonly #shells = new Map<Box, Shell>();
+  readonly #shells = new Map<RunningContainer, Shell>();
 
   constructor(ground: Ground) {
     this.#ground = ground;
   }
 
-  #shellOf(box: Box): Shell {
+  #shellOf(box: RunningContainer): Shell {
     const known = this.#shells.get(box);
     if (known !== undefined) return known;
     const shell = this.shellIn(box, this.#ground.commandsIn(box, ''));
@@ -60,7 +60,7 @@ export class ContainerShells {
   }
 
   /** A shell in a container, with commands of its own. */
-  shellIn(box: Box, commands: Readonly<Record<string, Command>>): Shell {
+  shellIn(box: RunningContainer, commands: Readonly<Record<string, Command>>): Shell {
     const own = ownFiles(box.service.mounts.filter(({ content }) => content !== null));
     writeFile(own, '/etc/hostname', `${box.place.hostname}\n`);
     const mounts = mountsOf(box, (volume) => this.#ground.site.volumeName(volume));
@@ -87,7 +87,7 @@ export class ContainerShells {
   }
 
   /** `docker exec` */
-  async runIn(box: Box, words: readonly string[], options: RunOptions): Promise<Answer> {
+  async runIn(box: RunningContainer, words: readonly string[], options: RunOptions): Promise<Answer> {
     if (box.restarts.atMs !== null)
       return failed(
         `Error response from daemon: Container ${box.id} is restarting, wait until the container is running`,
@@ -145,7 +145,7 @@ export class ContainerShells {
 
   /** `docker compose run service words` */
   async runBeside(
-    box: Box,
+    box: RunningContainer,
     words: readonly string[],
     options: RunOptions & { readonly cwd: string },
   ): Promise<Answer> {

@@ -1,5 +1,6 @@
 /** What `docker` tells of containers: `ps`, `inspect`, `logs`. */
 import { logOf } from '../../../simulation/console/logs.ts';
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
   type Answer,
@@ -12,7 +13,6 @@ import {
   readOptions,
   together,
 } from '../shell/call.ts';
-import type { Box } from '../site/box.ts';
 import { fieldsOf, policyOf, stateOf } from './containerFields.ts';
 import { columns, filled, templated, withoutConditions } from './table.ts';
 
@@ -23,12 +23,12 @@ export const noSuchContainer = (name: string) =>
   failed(`Error response from daemon: No such container: ${name}`);
 
 /** By name or by the beginning of its id. */
-export function findBox({ site }: DockerHost, name: string): Box | undefined {
+export function findBox({ site }: DockerHost, name: string): RunningContainer | undefined {
   const isId = /^[0-9a-f]{4,}$/.test(name);
   return site.boxes.find((box) => !box.isRemoved && (box.name === name || (isId && box.id.startsWith(name))));
 }
 
-function listed(call: Call, host: DockerHost): readonly Box[] {
+function listed(call: Call, host: DockerHost): readonly RunningContainer[] {
   const options = readOptions(call.args, 'f filter n last format');
   const filters = options.all
     .filter(([name]) => name === 'f' || name === 'filter')
@@ -110,7 +110,7 @@ export const inspect: Verb = async ({ args }, host) => {
 
 /** The lines of all that runs in these containers; a reader who follows them waits until there is something to see. */
 export function logsOf(
-  boxes: readonly Box[],
+  boxes: readonly RunningContainer[],
   options: Options,
   host: DockerHost,
   withNames: boolean,

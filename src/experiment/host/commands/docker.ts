@@ -1,5 +1,6 @@
 /** `docker`: what it does to the containers of the simulation, and what it answers, in its own words. */
 
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
   type Answer,
@@ -12,7 +13,6 @@ import {
   readOptions,
   together,
 } from '../shell/call.ts';
-import type { Box } from '../site/box.ts';
 import { findBox, inspect, logs, noSuchContainer, ps, type Verb } from './containerViews.ts';
 import { columns } from './table.ts';
 import { removeVolume, volumesOf } from './volumes.ts';
@@ -21,7 +21,7 @@ import { removeVolume, volumesOf } from './volumes.ts';
 async function each(
   names: readonly string[],
   host: DockerHost,
-  act: (boxes: readonly Box[]) => void,
+  act: (boxes: readonly RunningContainer[]) => void,
 ): Promise<Answer> {
   if (names.length === 0) return failed('"docker" requires at least 1 argument.');
   const boxes = names.map((name) => findBox(host, name));

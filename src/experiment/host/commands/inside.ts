@@ -1,9 +1,9 @@
 /** What can be called in a container. */
 import { getCommandNames } from 'just-bash/browser';
 import { isLoopback } from '../../../../models/network/address.ts';
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, type Command, failed, printed } from '../shell/call.ts';
-import type { Box } from '../site/box.ts';
 import { targetIn } from './reaching.ts';
 import { date, ping, sleep, tar } from './tools.ts';
 
@@ -12,7 +12,7 @@ const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
 /** `box`: null: one that runs beside the deployment, on `network`. */
 export function insideCommands(
   host: DockerHost,
-  box: Box | null,
+  box: RunningContainer | null,
   network: string,
 ): Readonly<Record<string, Command>> {
   const { site } = host;

@@ -1,5 +1,8 @@
 /** `kubectl` on the pods of a chart: a pod that is deleted comes back under its name, with its data. */
 
+import type { RunningContainer } from '../containers/box.ts';
+import { mastersOf } from '../containers/look.ts';
+import { seconds } from '../containers/site.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
   type Answer,
@@ -12,9 +15,6 @@ import {
   readOptions,
   together,
 } from '../shell/call.ts';
-import type { Box } from '../site/box.ts';
-import { mastersOf } from '../site/look.ts';
-import { seconds } from '../site/site.ts';
 import { logsOf } from './containerViews.ts';
 import { columns } from './table.ts';
 
@@ -31,7 +31,7 @@ const HANDOVER_MS = 20_000;
 
 const NOT_FOUND = (name: string) => failed(`Error from server (NotFound): pods "${name}" not found`);
 
-function podCalled({ site }: DockerHost, name: string): Box | undefined {
+function podCalled({ site }: DockerHost, name: string): RunningContainer | undefined {
   const plain = name.replace(/^(?:pods?|po)\//, '');
   return site.boxes.find((box) => box.name === plain);
 }
@@ -54,7 +54,7 @@ const exec: Verb = ({ args, stdin, isShown, isTyped }, host) => {
 };
 
 /** The chart's preStop hook: who is the master holds its writers, and lets a Sentinel choose another before it goes. */
-function handOver({ nodes }: Box, host: DockerHost): void {
+function handOver({ nodes }: RunningContainer, host: DockerHost): void {
   const { site } = host;
   const watcher = site.deployment.sentinels.find(({ name }) => site.isUp(name));
   for (const [name, master] of mastersOf(site)) {
@@ -66,7 +66,7 @@ function handOver({ nodes }: Box, host: DockerHost): void {
 }
 
 /** `isForced`: no hook is run, and nobody waits. */
-function replace(pods: readonly Box[], host: DockerHost, isForced = false): void {
+function replace(pods: readonly RunningContainer[], host: DockerHost, isForced = false): void {
   if (isForced) host.site.kill(pods);
   else {
     for (const pod of pods) handOver(pod, host);

@@ -3,16 +3,16 @@
 import type { World } from '../../../engine/world.ts';
 import { redisCli } from '../../../simulation/console/redisCli.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
+import { applyAction } from '../../../simulation/run/applyAction.ts';
 import type { Cluster } from '../../../simulation/run/cluster.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
-import { carryOut } from '../../../simulation/run/verbs.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
+import type { RunningContainer } from '../containers/box.ts';
+import type { Probe } from '../containers/health.ts';
+import { hasProgram } from '../containers/programs.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Command, failed, printed, readOptions } from '../shell/call.ts';
 import type { Shell } from '../shell/shell.ts';
-import type { Box } from '../site/box.ts';
-import type { Probe } from '../site/health.ts';
-import { hasProgram } from '../site/programs.ts';
 import { secondsOf } from './tools.ts';
 
 /** Where the next check is made. */
@@ -25,7 +25,11 @@ interface Bench {
 /** Programs that are not followed, and those that an image may lack. */
 const OTHERS = ['curl', 'wget', 'python3', 'python', 'node', 'pg_isready', 'redis-check-rdb'];
 
-function probeCommands(box: Box, cluster: Cluster, bench: Bench): Readonly<Record<string, Command>> {
+function probeCommands(
+  box: RunningContainer,
+  cluster: Cluster,
+  bench: Bench,
+): Readonly<Record<string, Command>> {
   const [node] = box.nodes;
   const ifThere =
     (name: string, command: Command): Command =>
@@ -35,7 +39,7 @@ function probeCommands(box: Box, cluster: Cluster, bench: Bench): Readonly<Recor
     const { world, untilUs } = bench;
     const ours = { ...cluster, world };
     const play = {
-      do: (verb: Parameters<typeof carryOut>[2]) => carryOut(ours, [[node!]], verb),
+      do: (verb: Parameters<typeof applyAction>[2]) => applyAction(ours, [[node!]], verb),
       step: () => world.nextUs <= untilUs && world.step(),
     };
     const patienceMs = Math.max(0, untilUs - world.nowUs) / 1000;
@@ -63,8 +67,8 @@ function probeCommands(box: Box, cluster: Cluster, bench: Bench): Readonly<Recor
 
 /** Makes health checks. Those of containers without Redis are not simulated, and go well. */
 export function probeIn(host: DockerHost): Probe {
-  const places = new Map<Box, { readonly bench: Bench; readonly shell: Shell }>();
-  const open = (box: Box, bench: Bench) => {
+  const places = new Map<RunningContainer, { readonly bench: Bench; readonly shell: Shell }>();
+  const open = (box: RunningContainer, bench: Bench) => {
     const place = {
       bench,
       shell: host.containers.shellIn(box, probeCommands(box, host.site.play.cluster, bench)),

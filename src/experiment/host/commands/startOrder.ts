@@ -1,12 +1,12 @@
 /** In which order Docker Compose starts containers, and what it waits for. */
 import { healthyBefore } from '../../../input/compose/reading/healthCheck.ts';
+import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import type { Box } from '../site/box.ts';
 
 const LOOK_US = 500_000;
 
 /** What keeps these from being well for good; null: nothing. */
-function wrongWith(boxes: readonly Box[], { site, health }: DockerHost): string | null {
+function wrongWith(boxes: readonly RunningContainer[], { site, health }: DockerHost): string | null {
   const ended = boxes.find((box) => !site.isRunning(box));
   if (ended !== undefined) return `container ${ended.name} exited (${ended.exitCode})`;
   const sick = boxes.find((box) => health.statusOf(box) === 'unhealthy');
@@ -15,7 +15,7 @@ function wrongWith(boxes: readonly Box[], { site, health }: DockerHost): string 
 
 /** `--wait`: lets time pass until all are healthy that have a check; gives what is wrong, or null. */
 export async function untilHealthy(
-  boxes: readonly Box[],
+  boxes: readonly RunningContainer[],
   host: DockerHost,
   longestMs = Number.POSITIVE_INFINITY,
 ): Promise<string | null> {
@@ -31,7 +31,10 @@ export async function untilHealthy(
 }
 
 /** Those of these that can start now: nobody that they need has to become healthy first. */
-function ready(boxes: readonly Box[], isHealthy: (service: string) => boolean): readonly Box[] {
+function ready(
+  boxes: readonly RunningContainer[],
+  isHealthy: (service: string) => boolean,
+): readonly RunningContainer[] {
   const blocked = new Set<string>();
   for (let size = -1; size < blocked.size; ) {
     size = blocked.size;
@@ -47,7 +50,10 @@ function ready(boxes: readonly Box[], isHealthy: (service: string) => boolean): 
 }
 
 /** Starts these, each when what it depends on is as it wants it; gives why some are not started, or null. */
-export async function startInOrder(boxes: readonly Box[], host: DockerHost): Promise<string | null> {
+export async function startInOrder(
+  boxes: readonly RunningContainer[],
+  host: DockerHost,
+): Promise<string | null> {
   const { site, health } = host;
   const of = (name: string) => site.boxes.filter((box) => box.service.name === name && !box.isRemoved);
   const isHealthy = (name: string) => {

@@ -1,15 +1,9 @@
 /** Tables and templates as Docker prints them. */
+import { alignColumns } from '../../../util/text/columns.ts';
 
 /** Columns as wide as their widest cell, three blanks apart. */
 export function columns(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column]! + 3)))
-        .join('')
-        .trimEnd(),
-    )
+  return alignColumns(rows, 3)
     .map((line) => `${line}\n`)
     .join('');
 }

@@ -2,9 +2,9 @@
 import { posix } from 'node:path';
 import { unixUs } from '../../../../models/calendar.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
+import { seconds } from '../containers/site.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, type Command, failed, has, optionOf, printed, readOptions } from '../shell/call.ts';
-import { seconds } from '../site/site.ts';
 
 const UNITS_S: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
 /** A rehearsal that takes longer than so much simulated time goes nowhere. */

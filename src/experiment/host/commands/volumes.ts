@@ -1,9 +1,9 @@
 /** The volumes of the host, whose data outlives containers. */
 import { posix } from 'node:path';
 import { entryOf, namesIn, remove } from '../../../input/docker/files.ts';
+import { VOLUMES } from '../containers/files.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, failed, printed } from '../shell/call.ts';
-import { VOLUMES } from '../site/files.ts';
 
 export function volumesOf({ site, files }: DockerHost): readonly string[] {
   const declared = new Set(

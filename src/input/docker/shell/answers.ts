@@ -6,7 +6,7 @@ import { defaultRedisConfig } from '../../../../models/redis/config.ts';
 import { NO_SUCH_MASTER } from '../../../../models/sentinel/commands/replies.ts';
 import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import type { Running, RunningRedis, RunningSentinel } from './running.ts';
-import type { Stage } from './stage.ts';
+import type { StartupScheduler } from './stage.ts';
 
 /** Sentinels say hello every two seconds. */
 const MET_AFTER_S = 2;
@@ -22,12 +22,12 @@ function addressOf({ container }: Running, host: string): string {
   return container.hosts.get(host)?.[0] ?? host;
 }
 
-function masterOf(server: Running, { host, port }: { host: string; port: number }, stage: Stage) {
+function masterOf(server: Running, { host, port }: { host: string; port: number }, stage: StartupScheduler) {
   const found = stage.serverAt(server.container, host, port);
   return found?.kind === 'redis' ? found : null;
 }
 
-function replicasOf(master: RunningRedis | null, stage: Stage): readonly RunningRedis[] {
+function replicasOf(master: RunningRedis | null, stage: StartupScheduler): readonly RunningRedis[] {
   return stage.running.filter(
     (other): other is RunningRedis =>
       master !== null &&
@@ -37,7 +37,7 @@ function replicasOf(master: RunningRedis | null, stage: Stage): readonly Running
   );
 }
 
-function infoOf(server: RunningRedis, stage: Stage): NodeInfo {
+function infoOf(server: RunningRedis, stage: StartupScheduler): NodeInfo {
   const { config } = server;
   const above = config.replicaof;
   const isUp = above !== null && masterOf(server, above, stage) !== null;
@@ -95,7 +95,7 @@ function infoOf(server: RunningRedis, stage: Stage): NodeInfo {
   };
 }
 
-function roleOf(server: RunningRedis, stage: Stage): Reply {
+function roleOf(server: RunningRedis, stage: StartupScheduler): Reply {
   const { replicaof } = server.config;
   if (replicaof === null) {
     const replicas = replicasOf(server, stage).map(({ container, config }) =>
@@ -114,7 +114,7 @@ function follow([, host = '', port = '']: readonly string[], { config }: Running
 }
 
 const OF_REDIS: Readonly<
-  Record<string, (words: readonly string[], server: RunningRedis, stage: Stage) => Reply>
+  Record<string, (words: readonly string[], server: RunningRedis, stage: StartupScheduler) => Reply>
 > = {
   ping: ([, word]) => (word === undefined ? PONG : text(word)),
   role: (_, server, stage) => roleOf(server, stage),
@@ -132,7 +132,7 @@ const OF_REDIS: Readonly<
 function othersOf(
   server: RunningSentinel,
   master: MonitoredMaster,
-  stage: Stage,
+  stage: StartupScheduler,
 ): readonly RunningSentinel[] {
   const watched = masterOf(server, master, stage);
   if (watched === null || stage.ageOf(watched) < MET_AFTER_S || stage.ageOf(server) < MET_AFTER_S) return [];
@@ -151,14 +151,14 @@ function announced(server: RunningSentinel, { host }: MonitoredMaster): string {
   return server.config.announceHostnames ? host : addressOf(server, host);
 }
 
-function flagsOf(server: RunningSentinel, master: MonitoredMaster, stage: Stage): string {
+function flagsOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): string {
   if (masterOf(server, master, stage) !== null) return 'master';
   return stage.ageOf(server) * 1000 > master.downAfterMs
     ? 's_down,master,disconnected'
     : 'master,disconnected';
 }
 
-function fieldsOf(server: RunningSentinel, master: MonitoredMaster, stage: Stage): Fields {
+function fieldsOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): Fields {
   return [
     ...['name', master.name, 'ip', announced(server, master), 'port', master.port, 'runid', RUN_ID],
     ...[
@@ -175,7 +175,7 @@ function fieldsOf(server: RunningSentinel, master: MonitoredMaster, stage: Stage
   ];
 }
 
-function quorumOf(server: RunningSentinel, master: MonitoredMaster, stage: Stage): Reply {
+function quorumOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): Reply {
   const usable = othersOf(server, master, stage).length + 1;
   return usable >= master.quorum
     ? {
@@ -195,7 +195,7 @@ function placeFields(kind: string, { container, config }: Running): Reply {
   };
 }
 
-type OfMaster = (server: RunningSentinel, master: MonitoredMaster, stage: Stage) => Reply;
+type OfMaster = (server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler) => Reply;
 
 const replicas: OfMaster = (server, master, stage) =>
   list(replicasOf(masterOf(server, master, stage), stage).map((each) => placeFields('slave', each)));
@@ -217,7 +217,7 @@ const OF_MASTERS: Readonly<Record<string, OfMaster>> = {
   'get-primary-addr-by-name': address,
 };
 
-function ofSentinel(words: readonly string[], server: RunningSentinel, stage: Stage): Reply {
+function ofSentinel(words: readonly string[], server: RunningSentinel, stage: StartupScheduler): Reply {
   const { masters } = server.config;
   const [command = '', about = ''] = words.map((word) => word.toLowerCase());
   if (command === 'ping') return PONG;
@@ -241,7 +241,7 @@ function ofSentinel(words: readonly string[], server: RunningSentinel, stage: St
   return answer === address ? { kind: 'array', items: null } : NO_SUCH_MASTER;
 }
 
-export function answerOf(server: Running, words: readonly string[], stage: Stage): Reply {
+export function answerOf(server: Running, words: readonly string[], stage: StartupScheduler): Reply {
   if (server.kind === 'sentinel') return ofSentinel(words, server, stage);
   return lookUp(OF_REDIS, words[0]?.toLowerCase() ?? '')?.(words, server, stage) ?? OK;
 }

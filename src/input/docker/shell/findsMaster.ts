@@ -1,20 +1,20 @@
 /** Whether a script finds the new master when its container starts again after a failover. */
 import type { Container, Start } from '../container.ts';
 import { type Running, type RunningRedis, runningOf } from './running.ts';
-import type { Player, Stage } from './stage.ts';
+import type { Player, StartupScheduler } from './stage.ts';
 
 interface Place {
   readonly host: string;
   readonly port: number;
 }
 
-function masterOf(server: RunningRedis, stage: Stage): Running | null {
+function masterOf(server: RunningRedis, stage: StartupScheduler): Running | null {
   const { replicaof } = server.config;
   return replicaof === null ? server : stage.serverAt(server.container, replicaof.host, replicaof.port);
 }
 
 /** As after a failover: all that followed `old`, and `old` itself, follow another; Sentinels name it. */
-function afterFailover(server: Running, old: Running, next: RunningRedis, stage: Stage): Running {
+function afterFailover(server: Running, old: Running, next: RunningRedis, stage: StartupScheduler): Running {
   const place: Place = { host: next.container.address, port: next.config.port };
   if (server.kind === 'redis') {
     if (masterOf(server, stage) !== old) return server;
@@ -29,7 +29,7 @@ function afterFailover(server: Running, old: Running, next: RunningRedis, stage:
 }
 
 /** The master that a server follows, or is, or that a Sentinel watches first; null: none that runs. */
-function masterFor(server: Running, stage: Stage): Running | null {
+function masterFor(server: Running, stage: StartupScheduler): Running | null {
   if (server.kind === 'redis') return masterOf(server, stage);
   const [first] = server.config.masters;
   return first === undefined ? null : stage.serverAt(server.container, first.host, first.port);
@@ -38,7 +38,7 @@ function masterFor(server: Running, stage: Stage): Running | null {
 /** Tries it, with another server as the master. `run` starts a container. */
 export async function findsMaster(
   player: Player,
-  stage: Stage,
+  stage: StartupScheduler,
   run: (container: Container, player: Player) => Promise<Start>,
 ): Promise<boolean> {
   const [own] = player.servers;

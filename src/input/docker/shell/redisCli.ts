@@ -9,12 +9,12 @@ import { answerText } from '../../../domain/redis-cli/replyText.ts';
 import type { Awaited, Container } from '../container.ts';
 import { answerOf } from './answers.ts';
 import type { Running } from './running.ts';
-import type { Player, Stage } from './stage.ts';
+import type { Player, StartupScheduler } from './stage.ts';
 
 /** Who asks, and how. */
 export interface Asker {
   readonly container: Container;
-  readonly stage: Stage;
+  readonly stage: StartupScheduler;
   readonly player: Player;
   /** It runs beside a server that starts after it here, as the shell knows no `&`. */
   readonly isInBackground: boolean;

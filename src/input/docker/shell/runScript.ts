@@ -27,7 +27,7 @@ import { canConnect, netcat } from './netcat.ts';
 import { mendPatterns } from './patterns.ts';
 import { askBeforeWriting, MAY_WRITE, mayWrite } from './redirections.ts';
 import { type Asker, redisCli } from './redisCli.ts';
-import type { Player, Stage } from './stage.ts';
+import type { Player, StartupScheduler } from './stage.ts';
 
 /** A script that starts a server needs a few hundred. */
 const LIMITS = { maxCommandCount: 10_000, maxLoopIterations: 500, maxCallDepth: 100 };
@@ -53,7 +53,7 @@ const TODAY_S = 1_735_689_600;
 /** A script while it runs. */
 interface Run {
   readonly container: Container;
-  readonly stage: Stage;
+  readonly stage: StartupScheduler;
   readonly player: Player;
   readonly servers: StartedServer[];
   readonly orders: Order[];
@@ -235,7 +235,11 @@ function unknownIn({ exitCode, stderr }: ExecResult): { readonly unknown?: strin
 }
 
 /** Starts a container whose call leads to a script, or whose image needs a shell for its build. */
-export async function runScript(described: Container, player: Player, stage: Stage): Promise<Start> {
+export async function runScript(
+  described: Container,
+  player: Player,
+  stage: StartupScheduler,
+): Promise<Start> {
   const image = described.build.length > 0 ? await finishBuild(described) : described.files.image;
   const built: Container = { ...described, files: { ...described.files, image } };
   const step = follow(built, built.call);

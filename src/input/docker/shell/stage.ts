@@ -43,7 +43,7 @@ function isBefore(a: Turn, b: Turn): boolean {
 
 const LOOPBACK = /^(?:|localhost|127\.0\.0\.\d+|0\.0\.0\.0|::1)$/;
 
-export class Stage {
+export class StartupScheduler {
   readonly players: readonly Player[];
   #agenda: Turn[] = [];
   /** Containers that have ended, and start again once something has changed. */

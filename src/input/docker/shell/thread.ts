@@ -5,7 +5,7 @@ import { type Container, failed, type Start } from '../container.ts';
 import { trialsOf } from '../trials.ts';
 import { findsMaster } from './findsMaster.ts';
 import { runScript } from './runScript.ts';
-import { type Player, Stage } from './stage.ts';
+import { type Player, StartupScheduler } from './stage.ts';
 
 /** What it is given. */
 export interface Work {
@@ -35,7 +35,7 @@ function tell(answer: Answer): void {
   Atomics.notify(done, 0);
 }
 
-const stage = new Stage(containers);
+const stage = new StartupScheduler(containers);
 // Whoever waits would wait for ever for a thread that has ended.
 const run = (container: Container, player: Player) =>
   runScript(container, player, stage).catch((): Start => failed({ why: 'endless' }));

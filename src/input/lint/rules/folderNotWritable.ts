@@ -4,7 +4,7 @@ import { list } from '../../../util/text/numbers.ts';
 import { folderOf } from '../dataFolders.ts';
 import { type Closed, closedFolder } from '../ownership.ts';
 import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { nameOf, type Site } from '../site.ts';
+import { type LintContext, nameOf } from '../site.ts';
 import { missing } from '../starting.ts';
 
 type Use = 'log' | 'append-only file' | 'snapshots';
@@ -31,7 +31,7 @@ interface Found extends Closed {
 }
 
 /** What a server meets first; the log is opened before the data. */
-function closedTo({ compose }: Site, server: RedisDraft): readonly Found[] {
+function closedTo({ compose }: LintContext, server: RedisDraft): readonly Found[] {
   const origin = compose?.origins.get(nameOf(server));
   if (origin === undefined) return [];
   const folder = folderOf(origin, server);

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { agreedBy } from '../fault.ts';
 import { oncePerLine, saidOf } from '../reading.ts';
 import type { PlayedRule } from '../rule.ts';
-import type { Site } from '../site.ts';
+import type { LintContext } from '../site.ts';
 import { nodesAt } from '../starting.ts';
 
 /** An address that no container has may be that of another machine. */
@@ -12,7 +12,7 @@ const MAY_BE_ELSEWHERE = /^[\d.]+ is not a Redis node/;
 const WATCHES_NOTHING = /monitors? no master/;
 
 /** Whether it has been told already why: the file is not there, or its line was refused. */
-function isExplained(site: Site): boolean {
+function isExplained(site: LintContext): boolean {
   const isRefused = ({ severity, found }: Diagnostic) =>
     severity === 'error' && /^sentinel\s+monitor\s/i.test(found);
   return saidOf(site, 'does-not-start').length > 0 || site.problems.some(isRefused);

@@ -2,10 +2,10 @@ import { startOf } from '../../../util/parsing/problems.ts';
 import type { Place } from '../../compose/placing.ts';
 import { isForSwarm } from '../../compose/reading/swarm.ts';
 import type { PlayedRule } from '../rule.ts';
-import type { Site } from '../site.ts';
+import type { LintContext } from '../site.ts';
 
 /** The container that has every server and every Sentinel; null: there are several. */
-function onlyContainer({ compose, draft }: Site): string | null {
+function onlyContainer({ compose, draft }: LintContext): string | null {
   const places = new Set([...(compose?.origins.values() ?? [])].map(({ place }) => place.name));
   return places.size === 1 && draft.redis.length > 1 && draft.sentinels.length > 0 ? [...places][0]! : null;
 }

@@ -7,13 +7,13 @@ import { listensOn } from '../exposure.ts';
 import { about } from '../reading.ts';
 import type { Hit, PlayedHit, PlayedRule } from '../rule.ts';
 import { toldTo } from '../services.ts';
-import { lineOf, nameOf, type Site } from '../site.ts';
+import { type LintContext, lineOf, nameOf } from '../site.ts';
 import { missing } from '../starting.ts';
 
 /** Ports that people give to servers and Sentinels: others may be those of another program in the container. */
 const USUAL = /^[12]?63\d\d$|^70\d\d$/;
 
-function publishedInVain({ compose, draft }: Site): readonly Hit[] {
+function publishedInVain({ compose, draft }: LintContext): readonly Hit[] {
   const nodes = [...draft.redis, ...draft.sentinels];
   const services = new Map(
     nodes.flatMap((each) => {
@@ -44,7 +44,7 @@ interface Asked {
 }
 
 /** Whom applications, Sentinels and replicas ask, and at which port. */
-function askedIn(site: Site): readonly Asked[] {
+function askedIn(site: LintContext): readonly Asked[] {
   const { draft, watches } = site;
   const nodes = [...draft.redis, ...draft.sentinels];
   const named = (name: string | undefined) => nodes.find((each) => nameOf(each) === name);
@@ -70,7 +70,7 @@ function askedIn(site: Site): readonly Asked[] {
 }
 
 /** Containers reach each other at the ports that servers listen on; those of the host are for others. */
-function usedWithin(site: Site): readonly PlayedHit[] {
+function usedWithin(site: LintContext): readonly PlayedHit[] {
   const wrong = askedIn(site).find(({ node, host, port }) => {
     const place = node === undefined ? undefined : site.compose?.origins.get(nameOf(node))?.place;
     const isOfHost = place?.service.ports.some(

@@ -1,9 +1,9 @@
 import { nodesBeside } from '../../../domain/deployment/whereabouts.ts';
 import type { PlayedRule } from '../rule.ts';
-import { groupOf, nameOf, type Site, type Watcher } from '../site.ts';
+import { groupOf, type LintContext, nameOf, type Watcher } from '../site.ts';
 
 /** Whether anything can come between it and the master. */
-function isApart(site: Site, watcher: Watcher): boolean {
+function isApart(site: LintContext, watcher: Watcher): boolean {
   const master = groupOf(site, watcher)?.master;
   return (
     master !== undefined && !nodesBeside(nameOf(master), site.draft.wiring).includes(nameOf(watcher.sentinel))

@@ -1,15 +1,15 @@
 import { inWords } from '../../../util/text/numbers.ts';
 import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { groupOf, isWhole, nameOf, type Site, type Watch, type Watcher } from '../site.ts';
+import { groupOf, isWhole, type LintContext, nameOf, type Watch, type Watcher } from '../site.ts';
 
 /** Those that watch one server: Sentinels may mean several by one name. */
-function companies(site: Site, { watchers }: Watch): readonly (readonly Watcher[])[] {
+function companies(site: LintContext, { watchers }: Watch): readonly (readonly Watcher[])[] {
   const groups = new Set(watchers.flatMap((watcher) => groupOf(site, watcher) ?? []));
   if (groups.size < 2) return [watchers];
   return [...groups].map((group) => watchers.filter((watcher) => group.watchers.includes(watcher)));
 }
 
-function hitOf(site: Site, { name, watchers }: Watch, company: readonly Watcher[]): PlayedHit | null {
+function hitOf(site: LintContext, { name, watchers }: Watch, company: readonly Watcher[]): PlayedHit | null {
   const [greedy, ...others] = company.filter(({ master }) => master.quorum > company.length);
   if (greedy === undefined) return null;
   const group = groupOf(site, greedy);

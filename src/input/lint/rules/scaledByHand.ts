@@ -1,9 +1,9 @@
 import { inWords } from '../../../util/text/numbers.ts';
 import type { Hit, UnplayedRule } from '../rule.ts';
-import { nameOf, type Site, type Watch } from '../site.ts';
+import { type LintContext, nameOf, type Watch } from '../site.ts';
 
 /** Without what stands beside the compose files alone. */
-function hitOf({ compose }: Site, { watchers }: Watch): Hit | null {
+function hitOf({ compose }: LintContext, { watchers }: Watch): Hit | null {
   const services = new Set(
     watchers.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.place.service ?? []),
   );

@@ -1,10 +1,10 @@
 /** The argument specification of `sentinelsim alerts`. */
 import type { Command } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions, collect } from './deploymentOptions.ts';
 import { readFirstSeed, readRuns } from './numbers.ts';
 
-export interface AlertsRequest extends Reading {
+export interface AlertsRequest extends LoadOptions {
   readonly command: 'alerts';
   /** Rules, a prometheus.yml, and a deployment or a scenario, in any order. */
   readonly files: readonly string[];

@@ -1,6 +1,6 @@
 /** The argument specification: what can be typed, checked and turned into a request. */
 import { Option } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { VERSION } from '../../../util/version.ts';
 import { UsageError } from '../usageError.ts';
 import { type AlertsRequest, registerAlerts } from './alertsArguments.ts';
@@ -26,7 +26,7 @@ import { registerTest, type TestRequest } from './testArguments.ts';
 import { registerWorker, type WorkerRequest } from './workerArguments.ts';
 
 /** What was typed, as of every command: options that were not are left out. */
-export interface RunRequest extends Reading, Asked {
+export interface RunRequest extends LoadOptions, Asked {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;

@@ -1,13 +1,13 @@
 /** The argument specification of `sentinelsim check`. */
 import { type Command, Option } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import { addDeploymentOptions, targetIn } from './deploymentOptions.ts';
 
 export const FORMATS = ['text', 'json', 'sarif', 'github', 'junit'] as const;
 export const FAIL_ON = ['error', 'warning', 'note', 'never'] as const;
 
-export interface CheckRequest extends Reading {
+export interface CheckRequest extends LoadOptions {
   readonly command: 'check';
   readonly target: string;
   readonly format: (typeof FORMATS)[number];

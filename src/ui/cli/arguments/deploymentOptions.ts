@@ -1,7 +1,7 @@
 /** What every command that takes a deployment can be told beside its path. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Change } from '../../../domain/deployment/changes.ts';
-import type { Hosts, Reading, Setting } from '../../../domain/deployment/reading.ts';
+import type { Hosts, LoadOptions, Setting } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type Application, readApplication } from '../../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
@@ -84,7 +84,7 @@ export function labFault(options: {
 }
 
 /** As after `docker compose -f a -f b`, the first file may stand in place of the target. */
-export function targetIn<Options extends Reading>(
+export function targetIn<Options extends LoadOptions>(
   target: string | undefined,
   options: Options,
   help: string,

@@ -1,11 +1,11 @@
 /** The argument specification of `sentinelsim explain`. */
 import type { Command } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import { addDeploymentOptions, labFault } from './deploymentOptions.ts';
 import { readFirstSeed } from './numbers.ts';
 
-export interface ExplainRequest extends Reading {
+export interface ExplainRequest extends LoadOptions {
   readonly command: 'explain';
   /** A run document, a scenario or a deployment; left out when the glossary is asked for. */
   readonly target?: string;

@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Part } from '../../../analysis/study/parts.ts';
 import { type QueueAddress, readAddress } from '../../../analysis/study/queue/address.ts';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import {
   type Asked,
@@ -15,7 +15,7 @@ import {
 import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
 import { readTime } from './testArguments.ts';
 
-export interface ExploreRequest extends Reading, Asked {
+export interface ExploreRequest extends LoadOptions, Asked {
   readonly command: 'explore';
   /** Deployments, or one study file. */
   readonly targets: readonly string[];

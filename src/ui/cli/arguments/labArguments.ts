@@ -1,11 +1,11 @@
 /** The argument specification of `sentinelsim lab`. */
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { momentMs } from '../../lab/moments.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
 import { GREATEST_SEED, wholeNumber } from './numbers.ts';
 
-export interface LabRequest extends Reading {
+export interface LabRequest extends LoadOptions {
   readonly command: 'lab';
   /** A scenario, a deployment, a lesson or a run document; left out for the example and its lessons. */
   readonly target?: string;

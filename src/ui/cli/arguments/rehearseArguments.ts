@@ -1,10 +1,10 @@
 /** The argument specification of `sentinelsim rehearse`. */
 import type { Command } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
 import { readFirstSeed } from './numbers.ts';
 
-export interface RehearseRequest extends Reading {
+export interface RehearseRequest extends LoadOptions {
   readonly command: 'rehearse';
   /** The document. */
   readonly target: string;

@@ -1,10 +1,10 @@
 /** The argument specification of `sentinelsim shell`. */
 import type { Command } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
 import { GREATEST_SEED, wholeNumber } from './numbers.ts';
 
-export interface ShellRequest extends Reading {
+export interface ShellRequest extends LoadOptions {
   readonly command: 'shell';
   readonly target: string;
   readonly seed?: number;

@@ -1,10 +1,10 @@
 /** The argument specification of `sentinelsim survive`. */
 import type { Command } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions, targetIn } from './deploymentOptions.ts';
 import { readFirstSeed, readRuns } from './numbers.ts';
 
-export interface SurviveRequest extends Reading {
+export interface SurviveRequest extends LoadOptions {
   readonly command: 'survive';
   readonly target: string;
   /** Of each loss. */

@@ -1,6 +1,6 @@
 /** The argument specification of `sentinelsim test`. */
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { explainDuration, parseDuration } from '../../../util/text/durations.ts';
 import { UsageError } from '../usageError.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from './deploymentOptions.ts';
 import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
 
-export interface TestRequest extends Reading, Asked {
+export interface TestRequest extends LoadOptions, Asked {
   readonly command: 'test';
   readonly target: string;
   /** Only say what the laws that are named mean. */

@@ -5,10 +5,10 @@ import { createInterface } from 'node:readline/promises';
 import { findingsOf } from '../../../analysis/check/findings.ts';
 import { mended } from '../../../analysis/check/fix.ts';
 import { inspect } from '../../../analysis/check/inspect.ts';
-import { readingWords } from '../../../domain/deployment/reading.ts';
+import { readingWords } from '../../../domain/deployment/loadOptions.ts';
 import type { Found } from '../../../input/lint/find.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
-import type { Site } from '../../../input/lint/site.ts';
+import type { LintContext } from '../../../input/lint/site.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
 import { UNKNOWN } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/source.ts';
@@ -22,7 +22,7 @@ import { type Output, printComplaint, printDiagnostics, printText } from '../pri
 import { EXIT_FAILED, EXIT_HELD } from './runCommand.ts';
 
 interface Looked {
-  readonly site: Site;
+  readonly site: LintContext;
   readonly found: Found;
 }
 
@@ -39,7 +39,7 @@ function look(request: CheckRequest, output: Output): Looked {
   return { site, found: findingsOf(site, ({ severity }) => !isFolded || severity !== 'note') };
 }
 
-function folderOf({ draft }: Site): string {
+function folderOf({ draft }: LintContext): string {
   return pathKind(draft.file) === 'folder' ? draft.file : dirname(draft.file);
 }
 

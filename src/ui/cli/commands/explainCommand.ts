@@ -2,7 +2,7 @@
 
 import { explainDocument, explainRun } from '../../../analysis/explain/explain.ts';
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
-import type { Reading } from '../../../domain/deployment/reading.ts';
+import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { readRunDocument } from '../../../input/recordings/readRunDocument.ts';
 import { suggestion } from '../../../util/parsing/nearest.ts';
@@ -20,7 +20,7 @@ const DEFAULT_SEED = 1;
 /** Carries the request out and gives the exit status. */
 export function explainCommand(
   request: ExplainRequest,
-  prepare: (path: string, reading: Reading) => PreparedRun,
+  prepare: (path: string, reading: LoadOptions) => PreparedRun,
   output: Output,
 ): number {
   const { target, glossary } = request;

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { type NameEntry, readLogFiles, readNamesFile } from '../../../input/logs/files.ts';
 import { type Imported, importLogs } from '../../../input/logs/importLogs.ts';
-import { summaryText } from '../../../input/logs/summary.ts';
 import type { Edge, WindowWishes } from '../../../input/logs/window.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { suggestion } from '../../../util/parsing/nearest.ts';
 import type { Instant } from '../../../util/text/calendar.ts';
+import { summaryText } from '../../report/import/text.ts';
 import type { EdgeOption, ImportRequest } from '../arguments/importArguments.ts';
 import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
 import { UsageError } from '../usageError.ts';

@@ -2,7 +2,7 @@
 
 import { prepare } from '../../../input/load/prepare.ts';
 import { documentExhibit, isRunDocument } from '../../lab/documentExhibit.ts';
-import type { Exhibit } from '../../lab/exhibit.ts';
+import type { LabInput } from '../../lab/exhibit.ts';
 import { loadLesson } from '../../lab/lesson.ts';
 import { ownExhibit } from '../../lab/ownExhibit.ts';
 import type { LabRequest } from '../arguments/labArguments.ts';
@@ -28,7 +28,7 @@ export async function labCommand(
 }
 
 /** A lesson is Markdown, a run document JSON; all else is played as `run` plays it. */
-function exhibitOf(target: string, request: LabRequest): Exhibit {
+function exhibitOf(target: string, request: LabRequest): LabInput {
   if (isRunDocument(target)) return documentExhibit(target, request.seed ?? null);
   if (/\.md$/i.test(target)) return loadLesson(target, prepare);
   return ownExhibit(prepare(target, request), request.seed ?? DEFAULT_SEED);

@@ -6,11 +6,11 @@ import { evidenceOfRun } from '../../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { waitsInShort } from '../../../analysis/explain/waitFinding.ts';
-import { type Reading, readingWords } from '../../../domain/deployment/reading.ts';
+import { type LoadOptions, readingWords } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationsOf } from '../../../experiment/runner/applications.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { playOut, type RunResult, simulate } from '../../../simulation/run/simulate.ts';
+import { type RunResult, simulate, simulateLazily } from '../../../simulation/run/simulate.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
 import { documentText, playedText } from '../../lab/played.ts';
 import { accountOf } from '../../report/run/account.ts';
@@ -79,7 +79,7 @@ interface Played {
 
 /** The command that repeats one run, ready to paste. */
 export function replayCommand(
-  { target, ...reading }: Reading & Asked & { readonly target: string },
+  { target, ...reading }: LoadOptions & Asked & { readonly target: string },
   seed: number,
 ): string {
   return [
@@ -157,7 +157,7 @@ interface Told {
 export function told({ prepared, isTold }: Playing): (seed: number) => Told {
   const played = isTold ? playedText(prepared) : '';
   return (seed) => {
-    const { document, tests, simulatedMs } = playOut(prepared, seed);
+    const { document, tests, simulatedMs } = simulateLazily(prepared, seed);
     const text = isTold ? documentText(document.toPlain(), played) : null;
     return { summary: summaryOf(document, tests), simulatedMs, text };
   };

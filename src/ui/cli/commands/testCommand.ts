@@ -1,16 +1,16 @@
 /** The stage of `sentinelsim test`: search, save what was found, hand it to the printers. */
 
 import { closeSync, writeSync } from 'node:fs';
-import { aboutProperty } from '../../../../properties/about.ts';
 import { catalogue } from '../../../../properties/catalogue.ts';
 import { type SavedCounterexample, saveCounterexamples } from '../../../analysis/test/counterexamples.ts';
 import type { SearchPlan } from '../../../analysis/test/plan.ts';
 import { type Search, search } from '../../../analysis/test/search.ts';
-import { readingWords } from '../../../domain/deployment/reading.ts';
+import { readingWords } from '../../../domain/deployment/loadOptions.ts';
 import { runsOfSingleFaults } from '../../../experiment/faults/singleFaults.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { count } from '../../../util/text/numbers.ts';
 import { createPaint } from '../../../util/text/paint.ts';
+import { aboutProperty } from '../../report/test/aboutProperty.ts';
 import { answersText } from '../../report/test/answersText.ts';
 import { counterexampleLines } from '../../report/test/counterexampleBlock.ts';
 import { annotations, searchJson, searchJunit } from '../../report/test/testOutputs.ts';

@@ -1,7 +1,7 @@
 /** Exhibits come in scripts of their own, which load from `file://` too; or in a link. */
 
 import { fromPlainText } from '../../../util/text/plainText.ts';
-import type { Exhibit, Listed, ListedKind } from '../exhibit.ts';
+import type { LabInput, Listed, ListedKind } from '../exhibit.ts';
 import { readLink } from '../link.ts';
 import { openingOf } from '../showing.ts';
 import { seek, view } from './clock.ts';
@@ -27,16 +27,16 @@ export function awaitExhibits(): void {
   (globalThis as unknown as { sentinelsimLab: Stage }).sentinelsimLab = stage;
 }
 
-async function load(file: string): Promise<Exhibit> {
+async function load(file: string): Promise<LabInput> {
   let text = '';
   take = (given) => {
     text = given;
   };
   await loadScript(file);
-  return fromPlainText<Exhibit>(text);
+  return fromPlainText<LabInput>(text);
 }
 
-export async function present(exhibit: Exhibit): Promise<void> {
+export async function present(exhibit: LabInput): Promise<void> {
   await open(exhibit, () => {
     view.value = exhibit.view ?? firstView();
     seek(exhibit.at ?? openingOf(showing.value!));

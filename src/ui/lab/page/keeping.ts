@@ -1,6 +1,6 @@
 /** Taking a run away: a link that holds all of it, or a scenario file. */
 import { plainText } from '../../../util/text/plainText.ts';
-import type { Exhibit } from '../exhibit.ts';
+import type { LabInput } from '../exhibit.ts';
 import type { Files } from '../files.ts';
 import { linkText } from '../link.ts';
 import { documentText } from '../played.ts';
@@ -9,7 +9,7 @@ import { loadScript } from './loadScript.ts';
 import { changes, exhibit, notice, prepared, seed, showing, shownRun } from './theatre.ts';
 
 export async function linkToThis(): Promise<void> {
-  const own: Exhibit = { ...exhibit.value!, seed: seed.value, changes: changes.value, at: now.value };
+  const own: LabInput = { ...exhibit.value!, seed: seed.value, changes: changes.value, at: now.value };
   history.replaceState(null, '', await linkText(own));
   await navigator.clipboard?.writeText(location.href).then(
     () => {

@@ -1,6 +1,6 @@
 /** The run along the axis of time, as spans: faults, masters, opinions, writes, and where the time goes. */
 
-import type { Film, Opinion } from '../../../analysis/trace/film.ts';
+import type { Opinion, Trace } from '../../../analysis/trace/film.ts';
 import type { ServerShot } from '../../../analysis/trace/shots.ts';
 import { meaningOf } from '../../../domain/document/actions/actions.ts';
 import type { RunAction, RunClient } from '../../../domain/document/runDocument.ts';
@@ -39,7 +39,7 @@ export interface Mark {
   readonly text: string;
 }
 
-export function marksOf({ actions }: Pick<Film['document'], 'actions'>): Mark[] {
+export function marksOf({ actions }: Pick<Trace['document'], 'actions'>): Mark[] {
   return actions.map((action) => ({ t: action.t, text: markText(action) }));
 }
 
@@ -66,7 +66,7 @@ function joined(spans: readonly Span[]): Span[] {
   return result;
 }
 
-function masterLanes({ servers, document }: Film): Lane[] {
+function masterLanes({ servers, document }: Trace): Lane[] {
   const isMaster = ({ life, role }: ServerShot) => life !== 'down' && life !== 'booting' && role === 'master';
   const all = Object.entries(servers).flatMap(([name, track]) => {
     const spans = pieces(track, document.durationMs).flatMap(({ from, to, shot }): Span[] => {
@@ -109,7 +109,7 @@ function opinionSpans({ track, silences }: Opinion, end: number): Span[] {
   return [...wedges, ...joined(held)];
 }
 
-function opinionLanes({ sentinels, document }: Film, master: string): Lane[] {
+function opinionLanes({ sentinels, document }: Trace, master: string): Lane[] {
   return Object.entries(sentinels).map(([name, opinions], index) => ({
     label: index === 0 ? `Opinion of ${name}` : name,
     kind: 'opinion',
@@ -152,7 +152,7 @@ function phaseSpans({ phases }: Showing): Span[] {
 
 /** One lane for each client; `lookOf` says how a span looks there. */
 export function writesLanes(
-  { clients, durationMs }: Pick<Film['document'], 'clients' | 'durationMs'>,
+  { clients, durationMs }: Pick<Trace['document'], 'clients' | 'durationMs'>,
   startAt: number,
   label: string,
   lookOf: (span: Span) => Span['look'],

@@ -12,7 +12,7 @@ import { Popover } from './Popover.tsx';
 import { Records } from './Records.tsx';
 import { Stage } from './Stage.tsx';
 import { Headline, Story } from './Story.tsx';
-import { StageHand, serveOrders } from './stageHand.ts';
+import { serveOrders, WorkerClient } from './stageHand.ts';
 import { Trouble } from './Trouble.tsx';
 import { engage, isTold, showing, trouble } from './theatre.ts';
 import { applyTheme, enlarge, isDark, isLarge } from './theme.ts';
@@ -57,7 +57,7 @@ function Page(): JSX.Element {
 
 function openPage(script: string): void {
   applyTheme();
-  engage(new StageHand(script));
+  engage(new WorkerClient(script));
   awaitExhibits();
   listenToKeys();
   takeDrops();

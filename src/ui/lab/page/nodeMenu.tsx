@@ -1,6 +1,6 @@
 /** What can be asked of a node, and done to it, at the moment shown. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { Verb } from '../../../domain/scenario/scenario.ts';
+import type { Action } from '../../../domain/scenario/scenario.ts';
 import { moment, setting } from '../../../util/text/numbers.ts';
 import type { Sentence } from '../beats.ts';
 import { canBeWithout } from '../changes.ts';
@@ -14,9 +14,9 @@ import { change, prepared, showing } from './theatre.ts';
 interface Deed {
   readonly label: string;
   readonly note: string;
-  readonly verb: Verb;
+  readonly verb: Action;
   /** What is done to it a while later. */
-  readonly afterwards?: Verb;
+  readonly afterwards?: Action;
 }
 
 const AWHILE_US = 20_000_000;

@@ -1,10 +1,10 @@
 /** Has runs played in a worker: the same script, started a second time. */
 
-import { type Film, filmOf } from '../../../analysis/trace/film.ts';
+import { filmOf, type Trace } from '../../../analysis/trace/film.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/recordings/dialects.ts';
+import { Wanted } from '../shims/wanted.ts';
 import { type Showing, type Story, storyOf, toldShowing } from '../showing.ts';
-import { Wanted } from '../standIns/wanted.ts';
 import { loadScript } from './loadScript.ts';
 
 type Order =
@@ -16,7 +16,7 @@ type Order =
 /** The film comes first, then the story, or what went wrong; or a script is wanted first. */
 type Answer = { readonly number: number } & (
   | { readonly script: string }
-  | { readonly film: Film }
+  | { readonly film: Trace }
   | { readonly story: Story }
   | { readonly error: string }
 );
@@ -53,13 +53,13 @@ interface Waiting {
   readonly order: Order;
   /** Scripts that were loaded for it. */
   readonly brought: Set<string>;
-  film: Film | null;
-  onFilm(film: Film): void;
+  film: Trace | null;
+  onFilm(film: Trace): void;
   resolve(showing: Showing): void;
   reject(error: Error): void;
 }
 
-export class StageHand {
+export class WorkerClient {
   readonly #worker: Worker;
   readonly #waiting = new Map<number, Waiting>();
   #number = 0;
@@ -87,7 +87,7 @@ export class StageHand {
   }
 
   /** `onFilm` is called with the film alone, before there is a story. */
-  play(prepared: PreparedRun, seed: number, onFilm: (film: Film) => void = () => {}): Promise<Showing> {
+  play(prepared: PreparedRun, seed: number, onFilm: (film: Trace) => void = () => {}): Promise<Showing> {
     return this.#ask((number) => ({ number, prepared, seed }), onFilm);
   }
 
@@ -95,7 +95,7 @@ export class StageHand {
     return this.#ask((number) => ({ number, told }));
   }
 
-  #ask(orderOf: (number: number) => Order, onFilm: (film: Film) => void = () => {}): Promise<Showing> {
+  #ask(orderOf: (number: number) => Order, onFilm: (film: Trace) => void = () => {}): Promise<Showing> {
     const number = this.#number++;
     const order = orderOf(number);
     return new Promise((resolve, reject) => {

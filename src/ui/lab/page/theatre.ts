@@ -1,16 +1,16 @@
 /** What is on: the exhibit, what was changed in it, and the runs that came of it. */
 import { batch, computed, signal } from '@preact/signals';
-import { type Film, LEAD_MS } from '../../../analysis/trace/film.ts';
+import { LEAD_MS, type Trace } from '../../../analysis/trace/film.ts';
 import { type Change, changed, withChange } from '../changes.ts';
-import type { Exhibit, Listed, ListedKind } from '../exhibit.ts';
+import type { LabInput, Listed, ListedKind } from '../exhibit.ts';
 import { measured, type Showing } from '../showing.ts';
 import { verdictOf } from '../verdict.ts';
-import type { StageHand } from './stageHand.ts';
+import type { WorkerClient } from './stageHand.ts';
 
 /** What there is to choose from, and what that is. */
 export const listed = signal<readonly Listed[]>([]);
 export const listedKind = signal<ListedKind>('Lesson');
-export const exhibit = signal<Exhibit | null>(null);
+export const exhibit = signal<LabInput | null>(null);
 export const seed = signal(1);
 export const changes = signal<readonly Change[]>([]);
 /** The run as it was, and as it is with the changes; null: not known yet, or nothing is changed. */
@@ -46,9 +46,9 @@ export const startAt = computed(() => {
 });
 export const endAt = computed(() => showing.value?.film.document.durationMs ?? 0);
 
-let hand: StageHand;
+let hand: WorkerClient;
 
-export function engage(stageHand: StageHand): void {
+export function engage(stageHand: WorkerClient): void {
   hand = stageHand;
 }
 
@@ -59,7 +59,7 @@ export const isUntold = signal(true);
 
 /** `onShown` is called once, with the first picture of it. */
 async function perform(
-  next: Exhibit,
+  next: LabInput,
   nextSeed: number,
   nextChanges: readonly Change[],
   onShown: () => void = () => {},
@@ -69,7 +69,7 @@ async function perform(
   let isShown = false;
   try {
     // The very first picture does not wait for its story.
-    const showEarly = (film: Film) => {
+    const showEarly = (film: Trace) => {
       if (original.value !== null || own !== wish || nextChanges.length > 0) return;
       isShown = true;
       batch(() => {
@@ -108,7 +108,7 @@ async function perform(
   }
 }
 
-export function open(next: Exhibit, onShown: () => void): Promise<boolean> {
+export function open(next: LabInput, onShown: () => void): Promise<boolean> {
   return perform(next, next.seed, next.changes, onShown);
 }
 

@@ -3,6 +3,7 @@
 import type { Installation } from '../../../analysis/alerts/installation.ts';
 import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
 import { type FaultVerdict, isAlerted, type Verdicts } from '../../../analysis/alerts/verdicts.ts';
+import { alignColumns } from '../../../util/text/columns.ts';
 import { count, inWords } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
@@ -38,12 +39,9 @@ const HEAD = ['fault', 'what happens', 'no writes for', 'told after', 'first ale
 
 /** The last column gives way. */
 function tableLines(rows: readonly (readonly string[])[]): string[] {
-  const table = [HEAD, ...rows];
-  const widths = HEAD.slice(0, -1).map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  return table.map((row) => {
-    const line = row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ');
-    return line.length <= PAGE_WIDTH ? line : `${line.slice(0, PAGE_WIDTH - 1)}…`;
-  });
+  return alignColumns([HEAD, ...rows], 2).map((line) =>
+    line.length <= PAGE_WIDTH ? line : `${line.slice(0, PAGE_WIDTH - 1)}…`,
+  );
 }
 
 export function faultsText(

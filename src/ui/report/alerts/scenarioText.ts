@@ -3,6 +3,7 @@
 import type { Installation } from '../../../analysis/alerts/installation.ts';
 import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
 import type { AlertTimes, Spread } from '../../../analysis/alerts/tally.ts';
+import { alignColumns } from '../../../util/text/columns.ts';
 import { list, setting } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
@@ -58,13 +59,7 @@ export function scenarioText(
     spread(lastS),
   ]);
   const table = [['alert', 'for', 'runs', 'fires from', 'until'], ...rows];
-  const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  const lines = table.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  );
+  const lines = alignColumns(table, 2);
   const fired = new Set(alerts.map(({ alert }) => alert));
   const silent = alertNames(book).filter((name) => !fired.has(name));
   const found = rows.length === 0 ? ['No alert fires.'] : [paint.bold(lines[0]!), ...lines.slice(1)];

@@ -1,10 +1,12 @@
 /** The findings of `sentinelsim check` for programs: JSON, SARIF, annotations of GitHub, JUnit. */
+
 import { relative } from 'node:path';
 import { RULES } from '../../../analysis/check/catalogue.ts';
 import type { Played } from '../../../input/lint/fault.ts';
 import type { Finding } from '../../../input/lint/find.ts';
-import { annotation, xml } from '../../../util/text/escapes.ts';
+import { annotation } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
+import { type JunitCase, junitXml } from '../junit.ts';
 
 /** With what a run showed of it. */
 function messageOf({ message, played }: Finding): string {
@@ -94,23 +96,14 @@ export function checkAnnotations(findings: readonly Finding[]): string[] {
 
 /** A test case a rule; those that are no more than notes do not fail. */
 export function checkJunit(target: string, findings: readonly Finding[]): string {
-  const cases = RULES.map(({ id }) => {
+  const cases = RULES.map(({ id }): JunitCase => {
     const own = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
-    const open = `  <testcase classname="${xml(target)}" name="${id}"`;
-    if (own.length === 0) return { isFailed: false, text: `${open}/>` };
+    if (own.length === 0) return { name: id, status: 'passed' };
     const places = own.map(
       (finding) =>
         `${relative('', finding.at.file)}:${finding.at.line}:${finding.at.column}: ${messageOf(finding)}`,
     );
-    const failure = `<failure message="${xml(own[0]!.message)}">${xml(places.join('\n'))}</failure>`;
-    return { isFailed: true, text: `${open}>\n    ${failure}\n  </testcase>` };
+    return { name: id, status: 'failed', message: own[0]!.message, details: places.join('\n') };
   });
-  const failures = cases.filter(({ isFailed }) => isFailed).length;
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="sentinelsim check" tests="${cases.length}" failures="${failures}" skipped="0">`,
-    ...cases.map(({ text }) => text),
-    '</testsuite>',
-    '',
-  ].join('\n');
+  return junitXml('sentinelsim check', target, cases);
 }

@@ -1,7 +1,7 @@
 /** What applications see of a failover, a line for each client library. */
 
 import type { Forecast, Forecasts } from '../../../analysis/clients/forecast.ts';
-import { FAULT_NAMES, FAULTS, type Outcome } from '../../../experiment/runner/faults.ts';
+import { FAULT_NAMES, FAULTS, type Outcome } from '../../../experiment/runner/clientOutcomes.ts';
 import { list, roughly, thousands } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';

@@ -12,6 +12,7 @@ import {
 import { cutsOff, endsProcess } from '../../../domain/document/actions/actions.ts';
 import { parseInstance, parseSwitch } from '../../../domain/document/payload.ts';
 import type { RunClient, RunFailover } from '../../../domain/document/runDocument.ts';
+import { gapsOfAll, longestGap } from '../../../domain/metrics/outage.ts';
 import { phasesOf } from '../../../domain/metrics/phases.ts';
 import { between, count, setting, span } from '../../../util/text/numbers.ts';
 import {
@@ -113,7 +114,7 @@ function restartTooQuick(context: StoryContext): string | null {
     (action) => action.do === 'start' && action.t > kill.t && names(action, String(kill.args[0])),
   );
   if (start === undefined || masterSeenDown(context) || masterLoading(context) !== null) return null;
-  const gap = longestGap(clients);
+  const gap = longestGap(gapsOfAll(clients));
   if (gap === null || gap[1] - gap[0] < start.t - kill.t + 1000) return null;
   const refused = clients.some((client) => client.refused.NOREPLICAS !== undefined);
   const why = refused
@@ -124,14 +125,6 @@ function restartTooQuick(context: StoryContext): string | null {
 
 function masterSeenDown(context: StoryContext): boolean {
   return eventsOf(context, '+sdown').some((event) => parseInstance(event.message).type === 'master');
-}
-
-function longestGap(clients: readonly RunClient[]): readonly [number, number] | null {
-  let longest: readonly [number, number] | null = null;
-  for (const gap of clients.flatMap((client) => client.gaps)) {
-    if (longest === null || gap[1] - gap[0] > longest[1] - longest[0]) longest = gap;
-  }
-  return longest;
 }
 
 function minReplicasOnMasterAlone(context: StoryContext): string | null {

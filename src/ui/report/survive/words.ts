@@ -1,6 +1,6 @@
 /** What a table of losses says, on a terminal and on a page. */
 
-import type { Fate, Range } from '../../../analysis/survive/fates.ts';
+import type { Range, SurvivalSummary } from '../../../analysis/survive/fates.ts';
 import type { Line } from '../../../analysis/survive/lines.ts';
 import type { Score, Scores, Survival } from '../../../analysis/survive/survive.ts';
 import { mastersOf } from '../../../simulation/run/groups.ts';
@@ -16,7 +16,7 @@ const MOST_NAMES = 6;
 
 const timeText = ([from, to]: Range) => (roughly(from) === roughly(to) ? roughly(to) : between(from, to));
 
-const inRuns = (some: number, { runs }: Fate) => `in ${thousands(some)} of ${count(runs, 'run')}`;
+const inRuns = (some: number, { runs }: SurvivalSummary) => `in ${thousands(some)} of ${count(runs, 'run')}`;
 
 function masterText({ fate, isMasterLost }: Line): string {
   const { replaced, runs, failoverMs } = fate;

@@ -1,16 +1,13 @@
 /** The block of one counterexample: what was done, what came of it, why, and the commands that show it again. */
 
-import { explainRun } from '../../../analysis/explain/explain.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
+import { explainCounterexample } from '../../../analysis/test/causes.ts';
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
-import type { Law } from '../../../analysis/test/plan.ts';
 import type { Finding } from '../../../analysis/test/search.ts';
-import type { Counterexample } from '../../../analysis/test/work.ts';
 import { actOf, isRepair } from '../../../domain/document/actions/actions.ts';
 import { entryWords } from '../../../domain/document/actions/words.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { phasesOf } from '../../../domain/metrics/phases.ts';
-import { simulate } from '../../../simulation/run/simulate.ts';
 import { count, moment, span, thousands } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { foldCommand } from '../../../util/text/shellCommand.ts';
@@ -76,30 +73,6 @@ function storyLines(lines: readonly Line[], paint: Paint): string[] {
     });
 }
 
-/** Which chains of causes belong to a law. */
-function isAbout({ requirement, name }: Law, { kind }: Cause): boolean {
-  switch (requirement?.expectation.kind) {
-    case 'failover':
-    case 'failovers':
-      return kind === 'failover' || kind === 'no-failover';
-    case 'downtime':
-      return kind === 'failover' || kind === 'no-failover' || kind === 'refused-writes';
-    case 'lostWrites':
-      return kind === 'lost-writes';
-    default:
-      return name === 'no-lost-write'
-        ? kind === 'lost-writes'
-        : kind === 'no-failover' || kind === 'lost-writes';
-  }
-}
-
-/** Chains of causes of this law; what was in the way of a failover only if there was none. */
-export function causesOf(law: Law, { prepared, seed }: Counterexample): Cause[] {
-  const all = explainRun(prepared, seed).findings;
-  const isPromoted = all.some(({ kind }) => kind === 'failover');
-  return all.filter((cause) => isAbout(law, cause) && !(isPromoted && cause.kind === 'no-failover'));
-}
-
 /** Failovers and lost writes are in the story already. */
 function isUntold({ kind }: Cause): boolean {
   return kind === 'no-failover' || kind === 'refused-writes';
@@ -140,8 +113,7 @@ function howText(finding: Finding, { found }: SavedCounterexample, seed: number)
 export function counterexampleLines(saved: SavedCounterexample, seed: number, paint: Paint): string[] {
   const { finding, found, file, again, explain } = saved;
   const { law } = finding;
-  const { document } = simulate(found.prepared, found.seed);
-  const causes = causesOf(law, found);
+  const { document, causes } = explainCounterexample(law, found);
   const block = (label: string, texts: readonly string[]) =>
     labelled(
       label,

@@ -3,8 +3,9 @@
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
 import type { Finding, Search } from '../../../analysis/test/search.ts';
 import { entryValue } from '../../../domain/scenario/timeline.ts';
-import { annotation, xml } from '../../../util/text/escapes.ts';
+import { annotation } from '../../../util/text/escapes.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
+import { type JunitCase, junitXml } from '../junit.ts';
 import { rankedText } from './rankedText.ts';
 
 function savedOf(saved: readonly SavedCounterexample[], finding: Finding): SavedCounterexample | undefined {
@@ -67,27 +68,19 @@ function reasonOf(finding: Finding): string {
   return finding.ranked === null ? (finding.counterexample!.violation ?? '') : rankedText(finding);
 }
 
-function testCase(finding: Finding, saved: SavedCounterexample | undefined, target: string): string {
-  const open = `  <testcase classname="${xml(target)}" name="${xml(finding.law.name)}"`;
-  if (finding.verdict === 'held') return `${open}/>`;
+function testCase(finding: Finding, saved: SavedCounterexample | undefined): JunitCase {
+  const { name } = finding.law;
+  if (finding.verdict === 'held') return { name, status: 'passed' };
   if (finding.verdict === 'not tested')
-    return `${open}>\n    <skipped message="no run put it to the test"/>\n  </testcase>`;
-  const replay = saved === undefined ? '' : commandText(saved);
-  return `${open}>\n    <failure message="${xml(reasonOf(finding))}">${xml(replay)}</failure>\n  </testcase>`;
+    return { name, status: 'skipped', message: 'no run put it to the test' };
+  const details = saved === undefined ? '' : commandText(saved);
+  return { name, status: 'failed', message: reasonOf(finding), details };
 }
 
 /** A JUnit report, one test case a law. */
 export function searchJunit(search: Search, saved: readonly SavedCounterexample[], target: string): string {
-  const { findings } = search;
-  const failures = findings.filter(({ verdict }) => verdict === 'falsified').length;
-  const skipped = findings.filter(({ verdict }) => verdict === 'not tested').length;
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="sentinelsim test" tests="${findings.length}" failures="${failures}" skipped="${skipped}">`,
-    ...findings.map((finding) => testCase(finding, savedOf(saved, finding), target)),
-    '</testsuite>',
-    '',
-  ].join('\n');
+  const cases = search.findings.map((finding) => testCase(finding, savedOf(saved, finding)));
+  return junitXml('sentinelsim test', target, cases);
 }
 
 /** An `::error` line of a GitHub workflow for each falsified law. */

@@ -7,12 +7,12 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../src/analysis/study/answer.ts';
 import { onCores } from '../../../../src/analysis/study/cores.ts';
 import { explore } from '../../../../src/analysis/study/explore.ts';
-import type { Player } from '../../../../src/analysis/study/jobs.ts';
+import type { JobExecutor } from '../../../../src/analysis/study/jobs.ts';
 import { type QueueAddress, readAddress } from '../../../../src/analysis/study/queue/address.ts';
 import { enter } from '../../../../src/analysis/study/queue/office.ts';
 import { onQueue } from '../../../../src/analysis/study/queue/player.ts';
 import type { Study } from '../../../../src/analysis/study/study.ts';
-import { PRESETS } from '../../../../src/experiment/faults/faults.ts';
+import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
 import { buildOf } from '../../../../src/ui/cli/build.ts';
 import { studyOf } from '../asking.ts';
 import { endAll, hasRedis, start, startServer } from './realRedis.ts';
@@ -28,7 +28,7 @@ const redis = (port: number) => readAddress(`redis://127.0.0.1:${port}`)!;
 const startWorker = (address: QueueAddress) =>
   start(process.execPath, [CLI, 'worker', address.text, '--workers', '1']);
 
-async function answerTo(study: Study, player: Player): Promise<Answer> {
+async function answerTo(study: Study, player: JobExecutor): Promise<Answer> {
   let last: Answer | null = null;
   for await (const answer of explore(study, { player, stop })) last = answer;
   await player.close();
@@ -36,9 +36,9 @@ async function answerTo(study: Study, player: Player): Promise<Answer> {
 }
 
 /** Does something after so many results. */
-function disturbed(player: Player, deeds: Readonly<Record<number, () => void>>): Player {
+function disturbed(player: JobExecutor, deeds: Readonly<Record<number, () => void>>): JobExecutor {
   let results = 0;
-  async function* play(...asked: Parameters<Player['play']>) {
+  async function* play(...asked: Parameters<JobExecutor['play']>) {
     for await (const result of player.play(...asked)) {
       deeds[++results]?.();
       yield result;

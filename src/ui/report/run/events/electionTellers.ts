@@ -15,7 +15,7 @@ import { parseInstance, parseVote } from '../../../../domain/document/payload.ts
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
 import { count, span } from '../../../../util/text/numbers.ts';
 import type { Told } from './rows.ts';
-import type { Teller } from './teller.ts';
+import type { EventFormatter } from './teller.ts';
 import { quorumWords } from './teller.ts';
 
 export function tryFailover(context: StoryContext, event: RunEvent): Told {
@@ -86,7 +86,7 @@ export function elected(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-export function abort(cell: string, text: string, rule: string): Teller {
+export function abort(cell: string, text: string, rule: string): EventFormatter {
   return (context, event) => {
     const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
     const votes = attempt === undefined ? 0 : votesFor(context, event.node, attempt.epoch);

@@ -1,6 +1,6 @@
 /** Tellers for events that a fixed sentence tells. */
 import type { Item } from './rows.ts';
-import type { Teller } from './teller.ts';
+import type { EventFormatter } from './teller.ts';
 
 /** Events that one cell and a fixed sentence tell. */
 export function plain(
@@ -10,7 +10,7 @@ export function plain(
   rule = '',
   windowMs = 1500,
   life: Item['life'] = 'same',
-): Teller {
+): EventFormatter {
   return (_context, { event, message }) => {
     return { cell, tone, key: `${event}:${message}`, windowMs, life, text, rule };
   };
@@ -23,7 +23,7 @@ export function quoting(
   text: string,
   windowMs = 100,
   life: Item['life'] = 'same',
-): Teller {
+): EventFormatter {
   return (_context, { event, message }) => {
     const quoted = message === '' ? text : `${text}: ${message}`;
     return { cell, tone, key: `${event}:${message}`, windowMs, life, text: quoted };

@@ -14,7 +14,7 @@ import type { RunEvent } from '../../../../domain/document/runDocument.ts';
 import { isExplainedLoss, isStartTold } from './actions.ts';
 import { quoting } from './plainTellers.ts';
 import type { Told } from './rows.ts';
-import type { Teller } from './teller.ts';
+import type { EventFormatter } from './teller.ts';
 
 function roleChanged(context: StoryContext, event: RunEvent): Told | null {
   if (event.message === 'master') {
@@ -130,7 +130,7 @@ function writesRefused(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-export const REDIS_TELLERS: Partial<Record<EventName, Teller>> = {
+export const REDIS_TELLERS: Partial<Record<EventName, EventFormatter>> = {
   'role-changed': roleChanged,
   ready,
   'replica-link-lost': linkLost,

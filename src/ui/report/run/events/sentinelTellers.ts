@@ -5,7 +5,7 @@ import { failoverDelayed, odown, odownEnds, sdown, sdownEnds } from './downTelle
 import { abort, elected, promoted, selected, tryFailover, vote } from './electionTellers.ts';
 import { plain, quoting } from './plainTellers.ts';
 import { converts, displaced, learned, reboot, repairs, switched } from './switchTellers.ts';
-import type { Teller } from './teller.ts';
+import type { EventFormatter } from './teller.ts';
 
 const TILT = plain(
   'TILT',
@@ -15,7 +15,7 @@ const TILT = plain(
   300,
 );
 
-export const SENTINEL_TELLERS: Partial<Record<EventName, Teller>> = {
+export const SENTINEL_TELLERS: Partial<Record<EventName, EventFormatter>> = {
   '+sdown': sdown,
   '-sdown': sdownEnds,
   '+odown': odown,

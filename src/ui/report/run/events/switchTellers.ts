@@ -4,7 +4,7 @@ import { eventsOf, near, type StoryContext, short } from '../../../../analysis/e
 import { parseInstance, parseSwitch } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
 import type { Told } from './rows.ts';
-import type { Teller } from './teller.ts';
+import type { EventFormatter } from './teller.ts';
 
 export function switched(context: StoryContext, event: RunEvent): Told {
   const { master, to } = parseSwitch(event.message);
@@ -85,7 +85,7 @@ export function displaced(context: StoryContext, event: RunEvent): Told {
   return { ...told, key: `${event.event}:${event.message}`, windowMs: 1500, text };
 }
 
-export function learned(cell: string, text: string, rule: string): Teller {
+export function learned(cell: string, text: string, rule: string): EventFormatter {
   return (context, event) => {
     const listedAnew =
       near(context, '+switch-master', event.node, event.t, 5) ??

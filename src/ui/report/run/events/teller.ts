@@ -5,7 +5,7 @@ import { parseQuorum } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
 import type { Told } from './rows.ts';
 
-export type Teller = (context: StoryContext, event: RunEvent) => Told | null;
+export type EventFormatter = (context: StoryContext, event: RunEvent) => Told | null;
 
 /** `quorum 2/2`: how many agree and how many are needed. */
 export function quorumWords(message: string): string {

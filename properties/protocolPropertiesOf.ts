@@ -1,0 +1,36 @@
+/** The catalogue as fast-check properties over one deployment. */
+import fc from 'fast-check';
+import type { DeploymentProperty } from '../src/analysis/test/propertiesOf.ts';
+import type { Deployment } from '../src/domain/deployment/deployment.ts';
+import { type RunConstraints, runOf } from '../src/experiment/arbitraries/clusters.ts';
+import type { ArbitraryRun } from '../src/experiment/arbitraries/printed.ts';
+import { catalogue } from './catalogue.ts';
+import { judgeRun } from './checkRun.ts';
+import type { Property } from './property.ts';
+
+/** Judges one run; null when the property holds in it. */
+export function violationOf(property: Property, { prepared, seed }: ArbitraryRun): string | null {
+  return judgeRun(prepared, seed, [property]).judgements[0]!.verdict.violation;
+}
+
+/**
+ * Every property of the catalogue that holds, over arbitrary faults around this deployment.
+ * @param deployment itself, or the path of its compose file or folder
+ * @throws InputError when the files cannot be used
+ */
+export function protocolPropertiesOf(
+  deployment: Deployment | string,
+  constraints: RunConstraints = {},
+): DeploymentProperty[] {
+  const runs = runOf(deployment, constraints);
+  return catalogue
+    .filter(({ holds }) => holds)
+    .map((property) => ({
+      name: property.name,
+      statement: property.statement,
+      property: fc.property(runs, (run) => {
+        const violation = violationOf(property, run);
+        if (violation !== null) throw new Error(`${property.name}: ${violation}`);
+      }),
+    }));
+}

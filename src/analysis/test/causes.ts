@@ -1,0 +1,41 @@
+/** Replays a counterexample of `sentinelsim test`, and finds the causes that concern the failed check. */
+
+import type { RunDocument } from '../../domain/document/runDocument.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { explainRun } from '../explain/explain.ts';
+import type { Finding as Cause } from '../explain/explanation.ts';
+import type { Law } from './plan.ts';
+import type { Counterexample } from './work.ts';
+
+/** Which chains of causes belong to a law. */
+function isAbout({ requirement, name }: Law, { kind }: Cause): boolean {
+  switch (requirement?.expectation.kind) {
+    case 'failover':
+    case 'failovers':
+      return kind === 'failover' || kind === 'no-failover';
+    case 'downtime':
+      return kind === 'failover' || kind === 'no-failover' || kind === 'refused-writes';
+    case 'lostWrites':
+      return kind === 'lost-writes';
+    default:
+      return name === 'no-lost-write'
+        ? kind === 'lost-writes'
+        : kind === 'no-failover' || kind === 'lost-writes';
+  }
+}
+
+/** Chains of causes of this law; what was in the way of a failover only if there was none. */
+export function causesOf(law: Law, { prepared, seed }: Counterexample): Cause[] {
+  const all = explainRun(prepared, seed).findings;
+  const isPromoted = all.some(({ kind }) => kind === 'failover');
+  return all.filter((cause) => isAbout(law, cause) && !(isPromoted && cause.kind === 'no-failover'));
+}
+
+export interface ExplainedCounterexample {
+  readonly document: RunDocument;
+  readonly causes: readonly Cause[];
+}
+
+export function explainCounterexample(law: Law, found: Counterexample): ExplainedCounterexample {
+  return { document: simulate(found.prepared, found.seed).document, causes: causesOf(law, found) };
+}

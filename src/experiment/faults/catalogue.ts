@@ -1,0 +1,99 @@
+/**
+ * The fault catalogue: for each kind of fault, the timeline actions that begin and end it. Analyses choose
+ * faults, targets and durations from here, and keep their own ids and wording.
+ */
+import type { Action, Target } from '../../domain/scenario/scenario.ts';
+
+export interface Fault {
+  readonly begin: readonly Action[];
+  /** Empty if the fault cannot be undone, or needs no undoing. */
+  readonly end: readonly Action[];
+}
+
+type Link = readonly [Target, Target];
+
+const start = (target: Target): Action => ({ do: 'start', target });
+
+function commands(target: Target, ...lines: readonly (readonly string[])[]): Fault {
+  return { begin: lines.map((words) => ({ do: 'command', target, words })), end: [] };
+}
+
+/** SIGKILL: connections are reset. */
+export function crash(target: Target): Fault {
+  return { begin: [{ do: 'kill', target }], end: [start(target)] };
+}
+
+/** SIGTERM. */
+export function shutdown(target: Target): Fault {
+  return { begin: [{ do: 'stop', target }], end: [start(target)] };
+}
+
+/** The hosts of `target` lose power: peers get no reset, and unsynced data is lost. `nodes` start afterwards. */
+export function powerOff(target: Target, nodes: Target = target): Fault {
+  return { begin: [{ do: 'power-off', target }], end: [start(nodes)] };
+}
+
+/** SIGSTOP: connections stay open, and nothing is answered. */
+export function pause(target: Target): Fault {
+  return { begin: [{ do: 'pause', target, forUs: null }], end: [{ do: 'resume', target }] };
+}
+
+/** The hosts of `target` lose their network link. */
+export function isolate(target: Target): Fault {
+  return { begin: [{ do: 'isolate', target, forUs: null }], end: [{ do: 'rejoin', target }] };
+}
+
+/** All packets between two groups are dropped. */
+export function partition(groups: Link): Fault {
+  return { begin: [{ do: 'cut', groups, forUs: null }], end: [{ do: 'heal', groups }] };
+}
+
+/** `between`: null for all links. */
+export function packetLoss(between: Link | null, lossPerMillion: number): Fault {
+  const setLoss = (loss: number): Action => ({
+    do: 'network',
+    conditions: { lossPerMillion: loss },
+    between,
+    forUs: null,
+  });
+  return { begin: [setLoss(lossPerMillion)], end: [setLoss(0)] };
+}
+
+export function diskFull(target: Target): Fault {
+  const setDisk = (full: boolean): Action => ({ do: 'disk', target, full, forUs: null });
+  return { begin: [setDisk(true)], end: [setDisk(false)] };
+}
+
+/** The hostnames of `target` do not resolve, and each lookup takes `lookupUs` to fail. */
+export function dnsFailure(target: Target, lookupUs: number): Fault {
+  const setLookup = (afterUs: number | null): Action => ({ do: 'names', target, afterUs, forUs: null });
+  return { begin: [setLookup(lookupUs)], end: [setLookup(null)] };
+}
+
+export function plannedFailover(sentinel: Target, masterName: string): Fault {
+  return commands(sentinel, ['SENTINEL', 'FAILOVER', masterName]);
+}
+
+export function removeMaster(sentinels: Target, masterName: string): Fault {
+  return commands(sentinels, ['SENTINEL', 'REMOVE', masterName]);
+}
+
+export function flushAll(target: Target): Fault {
+  return commands(target, ['FLUSHALL']);
+}
+
+export function slowCommand(target: Target, seconds: number): Fault {
+  return commands(target, ['DEBUG', 'SLEEP', String(seconds)]);
+}
+
+const FILLER_VALUE_BYTES = 100_000;
+
+export function fillMemory(target: Target, bytes: number): Fault {
+  const keys = Math.floor(bytes / FILLER_VALUE_BYTES);
+  return commands(target, ['DEBUG', 'POPULATE', String(keys), 'key', String(FILLER_VALUE_BYTES)]);
+}
+
+/** Also drops the replication link, because an established link does not authenticate again. */
+export function wrongMasterauth(replica: Target): Fault {
+  return commands(replica, ['CONFIG', 'SET', 'masterauth', 'changeme'], ['CLIENT', 'KILL', 'TYPE', 'master']);
+}

@@ -1,0 +1,70 @@
+/** The pods of a Helm chart, as containers whose data is on volumes of their own. */
+
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { ComposeService } from '../../../input/compose/project.ts';
+import { mapping } from '../../../input/compose/reading/nodes.ts';
+import { imageNamed } from '../../../input/docker/knownImages.ts';
+import { startOf } from '../../../util/parsing/problems.ts';
+import { type RunningContainer, UP_SINCE_MS } from './box.ts';
+import { noRestarts } from './restarts.ts';
+
+const IMAGE = 'bitnami/redis:latest';
+
+function serviceOf(pod: string, file: string, password: string): ComposeService {
+  return {
+    name: pod,
+    at: startOf(file),
+    yaml: mapping({}, startOf(file)),
+    image: IMAGE,
+    build: null,
+    entrypoint: null,
+    command: null,
+    environment: new Map([['REDIS_PASSWORD', password]]),
+    unset: [],
+    mounts: [],
+    workingFolder: '/',
+    user: null,
+    containerName: pod,
+    hostname: pod,
+    volumes: new Map([['/data', `redis-data-${pod}`]]),
+    networkMode: null,
+    networks: [],
+    extraHosts: new Map(),
+    links: new Map(),
+    ports: [],
+    dependsOn: [],
+    count: 1,
+    stopGraceMs: 30_000,
+    restart: { name: 'always', retriesMax: 0 },
+    profiles: [],
+    problems: [],
+  };
+}
+
+export function podsOf({ wiring, redis }: Deployment, file: string): RunningContainer[] {
+  return [...wiring.shared].map(([pod, nodes]): RunningContainer => {
+    const password = redis.find(({ name }) => nodes.includes(name))?.config.requirepass ?? '';
+    const service = serviceOf(pod, file, password);
+    return {
+      name: pod,
+      id: pod,
+      service,
+      index: 1,
+      place: { service, name: pod, hostname: pod, names: [pod], addresses: new Map(), sharesWith: null },
+      image: imageNamed(IMAGE),
+      check: null,
+      memoryBytes: Number.POSITIVE_INFINITY,
+      nodes,
+      status: 'running',
+      isRemoved: false,
+      isPaused: false,
+      isStoppedByHand: false,
+      wasRunning: true,
+      startedMs: UP_SINCE_MS,
+      endedMs: UP_SINCE_MS,
+      exitCode: 0,
+      isOutOfMemory: false,
+      restarts: noRestarts(),
+    };
+  });
+}

@@ -1,0 +1,230 @@
+/** What verbs do to a cluster, where it takes more than a call. Targets are names, with roles and boxes resolved. */
+
+import { type OperatorNotes, type OperatorState, operate, runCli } from '../../../models/client/operator.ts';
+import { type CliCall, type CliOrder, failedCall } from '../../../models/client/redisCli.ts';
+import type { Reply, Request } from '../../../models/commands.ts';
+import { isLoopback, isNumeric } from '../../../models/network/address.ts';
+import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
+import { parseRequest } from '../../../models/parseRequest.ts';
+import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
+import type { Groups } from '../../domain/document/actions/descriptions.ts';
+import { replyJson } from '../../domain/document/replyJson.ts';
+import type { RespJson } from '../../domain/document/runDocument.ts';
+import type { CliInvocation } from '../../domain/redis-cli/cliOrder.ts';
+import { orderOf } from '../../domain/redis-cli/cliOrder.ts';
+import type { World } from '../../engine/world.ts';
+import { nodeAt } from './addresses.ts';
+import type { Cluster } from './cluster.ts';
+import { groupsOf } from './groups.ts';
+import { currentMaster, processOf } from './roles.ts';
+import { addressFor, sitesOf } from './sites.ts';
+
+export type Names = readonly string[];
+/** A command as it reached a node. */
+export interface Sent {
+  readonly atUs: number;
+  readonly node: string;
+  readonly words: readonly string[];
+  readonly reply: RespJson;
+}
+
+function processesOf({ processByName }: Cluster, names: Names): number[] {
+  return names.flatMap((name) => processByName.get(name) ?? []);
+}
+
+function machinesOf(cluster: Cluster, names: Names): number[] {
+  const { programs } = cluster.world.plan;
+  return [...new Set(processesOf(cluster, names).map((process) => programs[process]!.machine))];
+}
+
+export function eachProcess(cluster: Cluster, names: Names, act: (process: number) => void): void {
+  for (const process of processesOf(cluster, names)) act(process);
+}
+
+export function eachMachine(cluster: Cluster, names: Names, act: (machine: number) => void): void {
+  for (const machine of machinesOf(cluster, names)) act(machine);
+}
+
+/** The start script of a server asks who is master: it follows whom the Sentinels name. */
+function askSentinels(cluster: Cluster, name: string): void {
+  const { deployment } = cluster.scenario;
+  const node = deployment.redis.find((each) => each.name === name);
+  if (node?.told !== 'by-sentinels') return;
+  const group = groupsOf(deployment).find(({ servers }) => servers.includes(name));
+  const master = currentMaster(cluster, group?.name);
+  const disk = processOf(cluster, name).disk as RedisDisk;
+  const { port } = deployment.redis.find((each) => each.name === master)?.config ?? node.config;
+  const replicaof =
+    master === null || master === name
+      ? null
+      : { host: addressFor(name, master, sitesOf(cluster.scenario)), port };
+  disk.config = { ...(disk.config ?? node.config), replicaof };
+}
+
+/** After a power loss the command line is back as well. */
+export function start(cluster: Cluster, names: Names): void {
+  const { world, operators } = cluster;
+  for (const name of names) askSentinels(cluster, name);
+  eachProcess(cluster, names, (process) => world.start(process, names.length));
+  for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
+}
+
+/** SIGTERM, and SIGKILL when the grace period is over (R-SHUT-5). */
+export function stop(cluster: Cluster, names: Names): void {
+  const { world, scenario, processByName } = cluster;
+  const { redis, sentinels } = scenario.deployment;
+  for (const name of names) {
+    const process = processByName.get(name);
+    if (process === undefined) continue;
+    world.signal(process, 'TERM');
+    const node = [...redis, ...sentinels].find((candidate) => candidate.name === name);
+    const { incarnation } = processOf(cluster, name);
+    if (node !== undefined) world.killLater(process, incarnation, world.nowUs + node.stopGraceMs * 1000);
+  }
+}
+
+export function isolate(cluster: Cluster, names: Names): void {
+  cluster.world.isolate(machinesOf(cluster, names));
+}
+
+export function rejoin(cluster: Cluster, names: Names): void {
+  cluster.world.rejoin(machinesOf(cluster, names));
+}
+
+/** Every pair of machines of two groups, in one direction; all of them when there are no groups. */
+function pathsBetween(cluster: Cluster, groups: Groups): [from: number, to: number][] {
+  const all = cluster.world.plan.machines.map((_, index) => index);
+  const [left, right] = groups.length === 0 ? [all, all] : groups.map((names) => machinesOf(cluster, names));
+  return left!.flatMap((from) => right!.map((to): [number, number] => [from, to]));
+}
+
+export function changeCuts(cluster: Cluster, groups: Groups, by: 1 | -1, bothWays: boolean): void {
+  const { world } = cluster;
+  for (const [from, to] of pathsBetween(cluster, groups)) {
+    world.changeCut(from, to, by);
+    if (bothWays) world.changeCut(to, from, by);
+  }
+}
+
+export function heal(cluster: Cluster, groups: Groups): void {
+  for (const [from, to] of pathsBetween(cluster, groups)) {
+    cluster.world.clearCuts(from, to);
+    cluster.world.clearCuts(to, from);
+  }
+}
+
+/** Changes conditions in both directions; gives what brings the former ones back. */
+export function changeConditions(
+  cluster: Cluster,
+  groups: Groups,
+  conditions: Partial<Conditions>,
+): () => void {
+  const { network } = cluster.world;
+  const both = pathsBetween(cluster, groups).flatMap(([from, to]) =>
+    from === to ? [] : [[from, to] as const, [to, from] as const],
+  );
+  const unique = new Map(both.map((path) => [path.join(), path]));
+  const before = [...unique.values()].map(([from, to]) => {
+    const { latencyUs, jitterUs, lossPerMillion } = pathOf(network, from, to);
+    return { from, to, conditions: { latencyUs, jitterUs, lossPerMillion } };
+  });
+  for (const { from, to } of before) setConditions(network, from, to, conditions);
+  return () => {
+    for (const path of before) setConditions(network, path.from, path.to, path.conditions);
+  };
+}
+
+/** `backup` counts the RDB files of each back from the newest. */
+export function restore(cluster: Cluster, names: Names, backup: number): void {
+  for (const name of names) restoreBackup(processOf(cluster, name).disk as RedisDisk, backup);
+}
+
+export function setDisk(cluster: Cluster, names: Names, writable: boolean): void {
+  eachMachine(cluster, names, (machine) => {
+    cluster.world.state.machines[machine]!.diskWritable = writable;
+  });
+}
+
+/** A machine is known by its name, and by its aliases. Each look-up fails after so long; null: it gives the address. */
+export function setNames(cluster: Cluster, names: Names, failsAfterUs: number | null): void {
+  const { plan, state } = cluster.world;
+  for (const { name, address } of machinesOf(cluster, names).map((machine) => state.machines[machine]!)) {
+    const aliases = [...plan.aliases].filter(([alias, of]) => of === address && !isNumeric(alias));
+    for (const alias of [name, ...aliases.map(([text]) => text)]) {
+      if (failsAfterUs === null) state.lostNames.delete(alias);
+      else state.lostNames.set(alias, failsAfterUs);
+    }
+  }
+}
+
+/** Types a command at each node's own command line; gives what looks up a node's reply. */
+export function command(cluster: Cluster, names: Names, words: Names): (name: string) => RespJson {
+  const { world, operators } = cluster;
+  const request = withAddress(parseRequest(words), world);
+  const jobs = new Map<string, number>();
+  for (const name of names) {
+    const type = (state: OperatorState, host: Parameters<typeof operate>[1]) => {
+      jobs.set(name, operate(state, host, [request]));
+    };
+    const operator = operators.get(name);
+    if (operator !== undefined) world.interact(operator, type);
+  }
+  return (name) => {
+    const operator = operators.get(name);
+    const job = jobs.get(name);
+    if (operator === undefined || job === undefined) return null;
+    const notes = world.state.processes[operator]!.disk as OperatorNotes;
+    const reply = notes[job]?.replies[0];
+    return reply === undefined ? null : replyJson(reply);
+  };
+}
+
+/** Runs redis-cli at the command line of a node, or of the host. */
+export function redisCli(
+  cluster: Cluster,
+  at: string,
+  typed: CliInvocation,
+): { call: CliCall; sent(): Sent[] } {
+  const order = orderOf(typed);
+  const call = callFrom(cluster, at, order);
+  const { host, port } = order;
+  const node = nodeAt(cluster, { host, port }, at) ?? (isLoopback(host) ? at : host);
+  return {
+    call,
+    sent: () =>
+      call.exchanges.map(({ sentUs, words, answers: [answer] }) => ({
+        atUs: sentUs,
+        node,
+        words,
+        reply: answer === undefined ? null : replyJson(answer as Reply),
+      })),
+  };
+}
+
+function callFrom(cluster: Cluster, at: string, order: CliOrder): CliCall {
+  const { world, operators } = cluster;
+  const operator = operators.get(at) ?? operators.get(nodeBehind(cluster, order) ?? '');
+  if (operator === undefined) return failedCall(order, isLoopback(order.host) ? 'refused' : 'unresolvable');
+  let call: CliCall | null = null;
+  world.interact<OperatorState>(operator, (state, host) => {
+    call = runCli(state, host, order);
+  });
+  return call ?? failedCall(order, 'unreachable');
+}
+
+/**
+ * Where no port is published the host has no machine in the simulation: it reaches containers by their addresses alone, as good as from
+ * where they are.
+ */
+function nodeBehind({ world, scenario, nameByAddress }: Cluster, { host }: CliOrder): string | undefined {
+  if (isLoopback(host) || (scenario.deployment.containers && !isNumeric(host))) return undefined;
+  return nameByAddress.get(world.state.names.get(host) ?? host);
+}
+
+/** Of FAILOVER TO a node, the operator types the address: Redis compares it with those of its replicas and resolves no names (R-FO-1). */
+function withAddress(request: Request, { plan }: World): Request {
+  if (request.kind !== 'FAILOVER' || request.to === null) return request;
+  const { host, port } = request.to;
+  const named = plan.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
+  return named === undefined ? request : { ...request, to: { host: named, port } };
+}

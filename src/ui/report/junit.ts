@@ -1,0 +1,31 @@
+/** JUnit XML reports. */
+import { xml } from '../../util/text/escapes.ts';
+
+export type JunitCase = { readonly name: string } & (
+  | { readonly status: 'passed' }
+  | { readonly status: 'skipped'; readonly message: string }
+  | { readonly status: 'failed'; readonly message: string; readonly details: string }
+);
+
+function caseXml(testCase: JunitCase, className: string): string {
+  const open = `  <testcase classname="${xml(className)}" name="${xml(testCase.name)}"`;
+  if (testCase.status === 'passed') return `${open}/>`;
+  const message = `message="${xml(testCase.message)}"`;
+  const body =
+    testCase.status === 'skipped'
+      ? `<skipped ${message}/>`
+      : `<failure ${message}>${xml(testCase.details)}</failure>`;
+  return `${open}>\n    ${body}\n  </testcase>`;
+}
+
+export function junitXml(suite: string, className: string, cases: readonly JunitCase[]): string {
+  const count = (status: JunitCase['status']): number =>
+    cases.filter((each) => each.status === status).length;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuite name="${xml(suite)}" tests="${cases.length}" failures="${count('failed')}" skipped="${count('skipped')}">`,
+    ...cases.map((each) => caseXml(each, className)),
+    '</testsuite>',
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,32 @@
+/** Everything that is to be known about a law, for whoever asks for it by name. */
+
+import { ARENAS } from '../../../../properties/arena.ts';
+import type { Property } from '../../../../properties/property.ts';
+import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+
+const LABEL_WIDTH = 22;
+
+/** A few lines of plain text: what the law says, where it is judged, its limit, and what it rests on. */
+export function aboutProperty(property: Property): string {
+  const { name, statement, arena, assumptions, parameters, formula, witness, rules, counterexample } =
+    property;
+  const rows: readonly (readonly [string, string | undefined])[] = [
+    [
+      'verdict',
+      counterexample === undefined
+        ? 'holds'
+        : 'does not hold: people expect it, and a real Sentinel breaks it',
+    ],
+    ['judged', `${arena}: ${ARENAS[arena]}`],
+    ['limit', formula],
+    ['depends on', parameters.join(', ')],
+    ['put to the test when', witness],
+    ['takes for granted', assumptions.join('; ')],
+    ['rules', rules.join(', ')],
+  ];
+  const told = rows.filter(([, text]) => text !== undefined && text !== '');
+  const lines = told.flatMap(([what, text]) =>
+    labelled(what, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+  );
+  return [name, '', ...wrap(statement, PAGE_WIDTH), '', ...lines, ''].join('\n');
+}

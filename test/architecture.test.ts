@@ -1,0 +1,115 @@
+/** The layer rule of docs/architecture.md, checked on the import graph. Type-only imports count too. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import ts from 'typescript';
+import { expect, test } from 'vitest';
+
+/** From top to bottom. */
+const LAYERS = [
+  'src/ui',
+  'properties',
+  'src/analysis',
+  'src/experiment',
+  'src/input',
+  'src/simulation',
+  'src/domain',
+  'src/engine',
+  'src/util',
+  'models',
+];
+/** Test folders that mirror nothing: shared helpers and inputs, and tests of the whole product. */
+const NOT_MIRRORED = ['conformance', 'deployments', 'docs', 'examples', 'support'];
+
+const sources = ['src', 'properties', 'models'].flatMap((root) =>
+  readdirSync(root, { recursive: true })
+    .filter((file) => /\.tsx?$/.test(file))
+    .map((file) => `${root}/${file.replaceAll('\\', '/')}`),
+);
+
+const specifiersIn = (file) =>
+  ts.preProcessFile(readFileSync(file, 'utf8')).importedFiles.map(({ fileName }) => fileName);
+
+const imports = sources.flatMap((from) =>
+  specifiersIn(from)
+    .filter((specifier) => specifier.startsWith('.'))
+    .map((specifier) => ({ from, to: posix.join(posix.dirname(from), specifier) })),
+);
+
+const foldersIn = (folder) =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
+/** -1 for the entry points directly in src/, which are above every layer. */
+const layerOf = (file) => LAYERS.findIndex((layer) => file.startsWith(`${layer}/`));
+const asText = ({ from, to }) => `${from} imports ${to}`;
+
+/** The two sibling folders that an import leads between, at any depth; null if one of the files is in neither. */
+function siblingsOf({ from, to }) {
+  const [one, other] = [from, to].map((file) => posix.dirname(file).split('/'));
+  const depth = one.findIndex((name, index) => name !== other[index]);
+  if (depth < 1 || depth >= other.length) return null;
+  return [one, other].map((parts) => parts.slice(0, depth + 1).join('/'));
+}
+
+function reaches(edges, from, to, seen = new Set()) {
+  if (from === to) return true;
+  if (seen.has(from)) return false;
+  seen.add(from);
+  return [...(edges.get(from) ?? [])].some((next) => reaches(edges, next, to, seen));
+}
+
+test('the folders directly in src/ are the eight layers', () => {
+  const layers = LAYERS.filter((layer) => layer.startsWith('src/'));
+  expect(
+    foldersIn('src')
+      .map((name) => `src/${name}`)
+      .sort(),
+  ).toEqual(layers.sort());
+});
+
+test('no import goes to a higher layer', () => {
+  expect(imports.length).toBeGreaterThan(sources.length);
+  expect(imports.filter(({ from, to }) => layerOf(from) > layerOf(to)).map(asText)).toEqual([]);
+});
+
+test('sibling folders form no import cycle', () => {
+  const pairs = imports.map(siblingsOf).filter((pair) => pair !== null);
+  const edges = new Map();
+  for (const [from, to] of pairs) edges.set(from, (edges.get(from) ?? new Set()).add(to));
+  const cyclic = [...edges].flatMap(([from, targets]) =>
+    [...targets].filter((to) => reaches(edges, to, from)).map((to) => asText({ from, to })),
+  );
+  expect(cyclic).toEqual([]);
+});
+
+test('an analysis imports no other analysis than explain', () => {
+  const analysisOf = (file) => /^src\/analysis\/([^/]+)\//.exec(file)?.[1];
+  const crossing = imports.filter(
+    ({ from, to }) => analysisOf(from) && ![undefined, 'explain', analysisOf(from)].includes(analysisOf(to)),
+  );
+  expect(crossing.map(asText)).toEqual([]);
+});
+
+test('models/ imports no package', () => {
+  const specifiers = sources.filter((file) => file.startsWith('models/')).flatMap(specifiersIn);
+  expect(specifiers.filter((specifier) => !specifier.startsWith('.'))).toEqual([]);
+});
+
+test('only src/ui prints, or lays text out for a terminal', () => {
+  const prints = /\bprocess\.std(out|err)\b|\/util\/text\/(wrap|paint)\.ts'/;
+  const below = sources.filter((file) => !file.startsWith('src/ui/'));
+  expect(below.filter((file) => prints.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
+
+test('test/ mirrors the source tree', () => {
+  const roots = { models: 'models', properties: 'properties', scripts: 'scripts' };
+  const unmatched = readdirSync('test', { recursive: true })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => file.endsWith('.test.ts') && file.includes('/'))
+    .filter((file) => {
+      const [top, ...below] = posix.dirname(file).split('/');
+      return !NOT_MIRRORED.includes(top) && !existsSync(posix.join(roots[top] ?? `src/${top}`, ...below));
+    });
+  expect(unmatched).toEqual([]);
+});
