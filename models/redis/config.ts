@@ -1,4 +1,4 @@
-/** A Redis server's configuration as it is in force: typed, with Redis 7.0.15's defaults (R-CONF, section 9.2). */
+/** A Redis server's configuration as it is in force: typed, with Redis 7.0.15's defaults (R-CONF-*). */
 import type { User } from '../acl/user.ts';
 import { REDIS_PORT } from '../network/ports.ts';
 import type { Renaming } from '../renaming.ts';

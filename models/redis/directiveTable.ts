@@ -1,8 +1,8 @@
-/** The directives that have an effect here: name, aliases, type, range and the field that holds them (section 9.2). */
+/** The directives that have an effect here: name, aliases, type, range and the field that holds them (R-CONF-*). */
 import type { RedisConfig } from './config.ts';
 import { INT_MAX, LONG_MAX, UINT_MAX } from './directiveValues.ts';
 
-/** The type of a directive's value: B, I, M, S or E of section 9.2, or a syntax of its own. */
+/** The type of a directive's value: boolean, integer, memory size, string, enum, or a syntax of its own. */
 export type ValueType =
   | { readonly type: 'boolean' }
   /** `clamp`: what lies outside is taken, and counts as the nearest of these. */

@@ -1,4 +1,4 @@
-/** Addresses with their host names (section 19). */
+/** Addresses with their host names (S-HOST-*). */
 import type { Host } from '../process.ts';
 import type { Address, SentinelState } from './state.ts';
 
@@ -73,7 +73,7 @@ export function announced(state: SentinelState, address: Address): string {
   return state.announceHostnames ? address.hostname : address.ip;
 }
 
-/** Name of a replica: its announced address, IPv6 in brackets (section 0.3). */
+/** Name of a replica: its announced address, IPv6 in brackets. */
 export function hostAndPort(state: SentinelState, address: Address): string {
   const text = announced(state, address);
   return text.includes(':') ? `[${text}]:${address.port}` : `${text}:${address.port}`;

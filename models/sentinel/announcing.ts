@@ -1,4 +1,4 @@
-/** Events: logged, published to subscribers, and handed to the notification script (section 21). */
+/** Events: logged, published to subscribers, and handed to the notification script (S-EVENT-*). */
 import { EVENTS, type EventName } from '../events.ts';
 import type { Host } from '../process.ts';
 import { announced } from './address.ts';

@@ -1,4 +1,4 @@
-/** Asking the other Sentinels whether the master is down, and for their vote (section 8). */
+/** Asking the other Sentinels whether the master is down, and for their vote (S-ASK-*). */
 import type { Message, Request } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { announced } from './address.ts';

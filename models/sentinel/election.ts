@@ -1,4 +1,4 @@
-/** Counting votes (section 9.2). */
+/** Counting votes (S-ELECT-*). */
 import type { Host } from '../process.ts';
 import { votesNeeded } from './quorum.ts';
 import type { Instance, SentinelState } from './state.ts';

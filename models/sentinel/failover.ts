@@ -1,4 +1,4 @@
-/** The failover state machine: one step a tick (section 11). */
+/** The failover state machine: one step a tick (S-FSM-*). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';

@@ -1,4 +1,4 @@
-/** Bits of an instance's `flags` (section 0.5) and the states of a failover (S-FSM-1). */
+/** Bits of an instance's `flags` and the states of a failover (S-FSM-1). */
 
 export const MASTER = 1;
 export const SLAVE = 2;

@@ -19,7 +19,7 @@ export interface NewInstance {
   readonly master: Instance | null;
 }
 
-/** Tables keep an arbitrary order of names that differs between processes (section 0.6). */
+/** Tables keep an arbitrary order of names that differs between processes. */
 function insert(state: SentinelState, table: number[], instance: Instance): void {
   let index = 0;
   while (index < table.length && state.instances[table[index]!]!.place < instance.place) index++;
@@ -41,7 +41,7 @@ export function findByName(state: SentinelState, table: readonly number[], name:
   return null;
 }
 
-/** Values at creation (section 0.3). */
+/** Values at creation. */
 function blankInstance(state: SentinelState, given: NewInstance, address: Address, nowUs: number): Instance {
   const id = state.instances.length;
   const { type, master } = given;
@@ -101,7 +101,7 @@ function blankInstance(state: SentinelState, given: NewInstance, address: Addres
   };
 }
 
-/** A new entry in its table, or null: bad port, unresolvable host, or the name is taken (section 0.3). */
+/** A new entry in its table, or null: bad port, unresolvable host, or the name is taken. */
 export function createInstance(state: SentinelState, host: Host, given: NewInstance): Instance | null {
   const address = createAddress(state, host, given.hostname, given.port, true);
   if (address === null) return null;

@@ -1,4 +1,4 @@
-/** Connections to instances: made, lost, closed (section 2). */
+/** Connections to instances: made, lost, closed (S-LINK-*). */
 
 import { HELLO_CHANNEL, type Request } from '../commands.ts';
 import { deleteEntry, entryOf, setEntry } from '../connectionTable.ts';
@@ -14,7 +14,7 @@ import { type Instance, type Link, linkOf, masterOf, NO_CONNECTION, type Sentine
 const SUBSCRIBE_HELLO: Request = { kind: 'SUBSCRIBE', channels: [HELLO_CHANNEL] };
 const UNRESOLVED = '#Name or service not known';
 
-/** Values at creation (section 0.4): a PING counts as outstanding, so the unreachable becomes S_DOWN. */
+/** Values at creation: a PING counts as outstanding, so the unreachable becomes S_DOWN. */
 export function createLink(state: SentinelState, nowUs: number): Link {
   const link: Link = {
     id: state.links.length,

@@ -1,4 +1,4 @@
-/** Periods of the commands that are sent to an instance (section 3). */
+/** Periods of the commands that are sent to an instance (S-PERIOD-*). */
 import { FAILOVER_IN_PROGRESS, O_DOWN, SLAVE } from './flags.ts';
 import { FAST_INFO_MS } from './periods.ts';
 import { type Instance, masterOf, type SentinelState } from './state.ts';

@@ -1,4 +1,4 @@
-/** Sentinel's tunable constants, in milliseconds (section 22); SENTINEL DEBUG changes them. */
+/** Sentinel's tunable constants, in milliseconds (S-CMD-DEBUG-1); SENTINEL DEBUG changes them. */
 import { DEFAULT_DOWN_AFTER_MS, DEFAULT_FAILOVER_TIMEOUT_MS } from './config.ts';
 
 /** How long TILT lasts after the last anomaly (S-TILT-3). */

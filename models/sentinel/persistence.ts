@@ -1,4 +1,4 @@
-/** The configuration file is the saved state (section 16). */
+/** The configuration file is the saved state (S-PERSIST-*). */
 import type { Host } from '../process.ts';
 import { drawFrom } from '../random.ts';
 import { announced } from './address.ts';

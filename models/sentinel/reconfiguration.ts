@@ -1,4 +1,4 @@
-/** State RECONF_SLAVES: pointing the other replicas to the new master (section 13). */
+/** State RECONF_SLAVES: pointing the other replicas to the new master (S-RECONF-*). */
 import type { EventName } from '../events.ts';
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';

@@ -1,4 +1,4 @@
-/** What follows from the role that INFO reports (section 4.3). */
+/** What follows from the role that INFO reports (S-ROLE-*). */
 import type { Host } from '../process.ts';
 import { namesAddress } from './address.ts';
 import { announce } from './announcing.ts';

@@ -1,4 +1,4 @@
-/** Scripts are not run; what would be scheduled is announced (section 17). */
+/** Scripts are not run; what would be scheduled is announced (S-SCRIPT-*). */
 import type { Host } from '../process.ts';
 import { announced } from './address.ts';
 import { logLine } from './logLine.ts';

@@ -1,4 +1,4 @@
-/** Which replica becomes the master (section 12). */
+/** Which replica becomes the master (S-SELECT-*). */
 import type { Host } from '../process.ts';
 import { wallNow } from './clock.ts';
 import { O_DOWN, S_DOWN } from './flags.ts';

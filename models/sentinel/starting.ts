@@ -1,4 +1,4 @@
-/** Starting a failover (section 10). */
+/** Starting a failover (S-START-*). */
 import type { Host } from '../process.ts';
 import { announce, announceAs } from './announcing.ts';
 import { wallNow } from './clock.ts';

@@ -60,7 +60,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** A master, replica or sentinel entry; all share one shape (section 0.3). */
+/** A master, replica or sentinel entry; all share one shape. */
 export interface Instance {
   readonly id: number;
   /** The master record it belongs to; a master's own id. */
@@ -120,7 +120,7 @@ export interface Instance {
   authPass: string;
   /** Upper-case name to the name to send; null: nothing is renamed. */
   renamedCommands: Record<string, string> | null;
-  /** Child tables in table order (section 0.6). */
+  /** Child tables in table order. */
   replicaIds: number[];
   sentinelIds: number[];
   /** The last hello sent about this master, used again while it is true. */

@@ -1,4 +1,4 @@
-/** S_DOWN: what this Sentinel believes on its own (section 6). */
+/** S_DOWN: what this Sentinel believes on its own (S-SDOWN-*). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
@@ -80,7 +80,7 @@ function becomeSubjectivelyUp(state: SentinelState, host: Host, instance: Instan
   instance.flags &= ~(S_DOWN | SCRIPT_KILL_SENT);
 }
 
-/** One evaluation of section 6; the silence is measured before any closing (S-SDOWN-1). */
+/** One evaluation of S_DOWN; the silence is measured before any closing (S-SDOWN-1). */
 export function checkSubjectivelyDown(state: SentinelState, host: Host, instance: Instance): void {
   const link = linkOf(state, instance);
   const nowUs = wallNow(host);

@@ -1,4 +1,4 @@
-/** Resets, and switching a record to another address (section 14). */
+/** Resets, and switching a record to another address (S-SWITCH-*). */
 import type { Host } from '../process.ts';
 import { announced, createAddress, sameAddress } from './address.ts';
 import { announce, announceAs } from './announcing.ts';

@@ -1,4 +1,4 @@
-/** TILT: after a clock jump or a freeze this Sentinel only watches (section 1.3). */
+/** TILT: after a clock jump or a freeze this Sentinel only watches (S-TILT-*). */
 import type { Host } from '../process.ts';
 import { announceGlobal } from './announcing.ts';
 import { wallNow } from './clock.ts';

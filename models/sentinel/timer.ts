@@ -1,4 +1,4 @@
-/** One tick (section 1.2). */
+/** One tick (S-TIMER-7..11). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { askOtherSentinels } from './asking.ts';

@@ -25,7 +25,7 @@ export interface SentinelView {
   /** The current master address (S-SWITCH-1). */
   readonly address: { readonly host: string; readonly ip: string; readonly port: number };
   readonly configEpoch: number;
-  /** Words of section 18.3. */
+  /** The flags as SENTINEL MASTER prints them (S-CMD-3). */
   readonly flags: readonly string[];
   readonly replicas: number;
   /** Others that are known. */
@@ -35,7 +35,7 @@ export interface SentinelView {
   readonly myId: string;
 }
 
-/** In the order of section 18.3; `disconnected` is no flag bit and stands after the types. */
+/** In the order in which Sentinel prints them; `disconnected` is no flag bit and stands after the types. */
 const WORDS_BEFORE_LINK: readonly (readonly [number, string])[] = [
   [S_DOWN, 's_down'],
   [O_DOWN, 'o_down'],
@@ -58,7 +58,7 @@ function wordsOf(flags: number, table: readonly (readonly [number, string])[]): 
   return table.filter(([bit]) => (flags & bit) !== 0).map(([, word]) => word);
 }
 
-/** The words of `flags` (section 18.3). */
+/** The words of `flags` (S-CMD-3). */
 export function flagWords(state: SentinelState, instance: Instance): string[] {
   const words = wordsOf(instance.flags, WORDS_BEFORE_LINK);
   if (linkOf(state, instance).disconnected) words.push('disconnected');

@@ -1,4 +1,4 @@
-/** The vote (section 9.1). */
+/** The vote (S-VOTE-*). */
 import type { Host } from '../process.ts';
 import { drawBelow } from '../random.ts';
 import { announceAs } from './announcing.ts';

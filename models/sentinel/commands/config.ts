@@ -1,4 +1,4 @@
-/** SENTINEL CONFIG GET and SET (section 18.6). */
+/** SENTINEL CONFIG GET and SET (S-CMD-CONFIG-1..3). */
 
 import { errorReply, type Reply } from '../../commands.ts';
 import { matchesGlob } from '../../glob.ts';

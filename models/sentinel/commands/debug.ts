@@ -1,4 +1,4 @@
-/** SENTINEL DEBUG: the tunable constants (section 18.7). */
+/** SENTINEL DEBUG: the tunable constants (S-CMD-DEBUG-1). */
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import type { Periods } from '../periods.ts';

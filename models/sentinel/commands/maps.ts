@@ -1,4 +1,4 @@
-/** Instances as maps (section 18.3). Durations are milliseconds before now. */
+/** Instances as maps (S-CMD-3). Durations are milliseconds before now. */
 import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { announced } from '../address.ts';

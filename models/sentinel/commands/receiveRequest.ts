@@ -1,4 +1,4 @@
-/** A Sentinel as a server: what clients and other Sentinels may ask (section 18). */
+/** A Sentinel as a server: what clients and other Sentinels may ask (S-CMD-1). */
 
 import { defaultLimits, refuseByLimits } from '../../acl/access.ts';
 import { DEFAULT_USER } from '../../acl/user.ts';

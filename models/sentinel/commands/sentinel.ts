@@ -1,4 +1,4 @@
-/** The SENTINEL command: its subcommands with their arity (section 18.2). */
+/** The SENTINEL command: its subcommands with their arity (S-CMD-2). */
 
 import { errorReply, type Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';

@@ -1,4 +1,4 @@
-/** SENTINEL SET (section 18.5). */
+/** SENTINEL SET (S-CMD-SET-1). */
 
 import { errorReply, type Reply } from '../../commands.ts';
 import { lookUp } from '../../lookUp.ts';

@@ -26,7 +26,7 @@ describe('1 Sentinel: flags', () => {
     [flags.SCRIPT_KILL_SENT, 'script_kill_sent'],
   ] as const;
 
-  test('each has its word; a reboot has none before 7.2 (section 18.3)', () => {
+  test('each has its word; a reboot has none before 7.2 (S-CMD-3)', () => {
     const lab = stage({ peers: 0 });
     const master = lab.master('s1');
     for (const [bit, word] of WORDS) {
@@ -37,7 +37,7 @@ describe('1 Sentinel: flags', () => {
     expect(flagWords(lab.sentinel('s1'), master)).toEqual([]);
   });
 
-  test('all at once stand in their order, disconnected after the types (section 18.3)', () => {
+  test('all at once stand in their order, disconnected after the types (S-CMD-3)', () => {
     const lab = stage({ peers: 0 });
     const master = lab.master('s1');
     master.flags = WORDS.reduce((all, [bit]) => all | bit, 0);
@@ -53,7 +53,7 @@ describe('1 Sentinel: flags', () => {
 });
 
 describe('1 Sentinel: instances as maps', () => {
-  test('master: its fields in order, nothing that does not apply (S-CMD-3, section 18.3)', () => {
+  test('master: its fields in order, nothing that does not apply (S-CMD-3)', () => {
     const lab = stage();
     expect(Object.keys(lab.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster'))).toEqual([
       ...[...COMMON, ...PINGS, 'down-after-milliseconds', ...ROLE, 'config-epoch', 'num-slaves'],
@@ -61,7 +61,7 @@ describe('1 Sentinel: instances as maps', () => {
     ]);
   });
 
-  test('master down, with scripts, in a failover: all its fields (S-CMD-3, section 18.3)', () => {
+  test('master down, with scripts, in a failover: all its fields (S-CMD-3)', () => {
     const lab = stage({
       quorum: 1,
       lines: ['sentinel notification-script mymaster /n', 'sentinel client-reconfig-script mymaster /c'],
@@ -94,7 +94,7 @@ describe('1 Sentinel: instances as maps', () => {
     expect(Number(fields['s-down-time'])).toBeGreaterThan(490);
   });
 
-  test('replica: its fields in order; what INFO says (S-CMD-3, section 18.3)', () => {
+  test('replica: its fields in order; what INFO says (S-CMD-3)', () => {
     const lab = stage({ replicas: 1 });
     const map = () => fieldsOf((lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[])[0]);
     expect(Object.keys(map())).toEqual([
@@ -119,7 +119,7 @@ describe('1 Sentinel: instances as maps', () => {
     });
   });
 
-  test('replica never polled: the values of its creation (S-CMD-3, section 18.3)', () => {
+  test('replica never polled: the values of its creation (S-CMD-3)', () => {
     const lab = stage({
       replicas: 0,
       peers: 0,
@@ -131,7 +131,7 @@ describe('1 Sentinel: instances as maps', () => {
     });
   });
 
-  test('Sentinel: its fields in order; the vote that it reported (S-CMD-3, section 18.3)', () => {
+  test('Sentinel: its fields in order; the vote that it reported (S-CMD-3)', () => {
     const lab = stage({ peers: 1 });
     const map = () => fieldsOf((lab.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as unknown[])[0]);
     expect(Object.keys(map())).toEqual([
@@ -165,7 +165,7 @@ describe('1 Sentinel: instances as maps', () => {
     expect(lab.ask('s1', 'SENTINEL', 'MASTERS')).toHaveLength(1);
   });
 
-  test('flags: a lost connection shows (S-LINK-2, section 18.3)', () => {
+  test('flags: a lost connection shows (S-LINK-2)', () => {
     const lab = stage({ replicas: 1, peers: 0 });
     lab.kill('n2').run(1);
     expect(fieldsOf((lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[])[0]).flags).toBe(
