@@ -1,4 +1,7 @@
-/** A configuration that was written for a machine may bind its server to an address that no container of the project has. */
+/**
+ * Reports a `bind` directive with an address that the container does not have, typical of a configuration
+ * written for a physical host.
+ */
 import { isLoopback } from '../../../models/network/address.ts';
 import { neededAddresses } from '../../domain/deployment/bind.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
@@ -8,38 +11,41 @@ import type { Place } from './placing.ts';
 import type { ComposeProject } from './project.ts';
 import { isInside } from './reading/subnets.ts';
 
-/** Where Docker picks the subnets of a machine from. */
-const POOLS = ['172.16.0.0/12', '192.168.0.0/16'];
+/** Docker's default address pools for subnets. */
+const DEFAULT_POOLS = ['172.16.0.0/12', '192.168.0.0/16'];
 
-/** A subnet that it picks there has 16 times 256 addresses at least, and few containers get the first of them. */
-function mayBePicked(address: string): boolean {
-  return POOLS.some((pool) => isInside(address, pool)) && Number(address.split('.')[2]) % 16 === 0;
+/**
+ * Whether Docker could assign the address. Default subnets are /20 or larger, and a small project uses only
+ * the first 256 addresses of one.
+ */
+function mayBeAssigned(address: string): boolean {
+  return DEFAULT_POOLS.some((pool) => isInside(address, pool)) && Number(address.split('.')[2]) % 16 === 0;
 }
 
-function mayHave({ addresses }: Place, address: string, { networks }: ComposeProject): boolean {
+function mayHaveAddress({ addresses }: Place, address: string, { networks }: ComposeProject): boolean {
   if (!/^\d+(?:\.\d+){3}$/.test(address) || address === '0.0.0.0' || isLoopback(address)) return true;
-  return [...addresses].some(([name, own]) => {
+  return [...addresses].some(([name, assigned]) => {
     const { subnet, isExternal, isOverlay } = networks.get(name)!;
-    if (own.isFixed) return own.address === address;
+    if (assigned.isFixed) return assigned.address === address;
     if (subnet !== null) return isInside(address, subnet);
-    return isExternal || isOverlay || mayBePicked(address);
+    return isExternal || isOverlay || mayBeAssigned(address);
   });
 }
 
 export function reportBoundElsewhere(
   { node, places }: RedisDraft | SentinelDraft,
-  place: Place,
+  instance: Place,
   project: ComposeProject,
   problems: Problems,
 ): void {
   const line = places.get('bind');
-  if (line === undefined || place.addresses.size === 0) return;
+  if (line === undefined || instance.addresses.size === 0) return;
   const needed = neededAddresses(line);
-  const foreign = needed.filter(({ text }) => !mayHave(place, text, project));
-  const [first] = foreign;
-  // Before 6.2 a server did without an address that is not there.
-  if (first === undefined || (foreign.length < needed.length && !isFrom(node.server, '6.2'))) return;
-  const text = `${place.service.name} does not start: it is to listen at ${first.text}, an address that its container does not have`;
+  const unavailable = needed.filter(({ text }) => !mayHaveAddress(instance, text, project));
+  const [first] = unavailable;
+  // Before 6.2, a server skips an unavailable address as long as it can bind another one.
+  if (first === undefined || (unavailable.length < needed.length && !isFrom(node.server, '6.2'))) return;
+  const text = `${instance.service.name} does not start: it is to listen at ${first.text}, an address that its container does not have`;
   addError(problems, { ...line.at, column: first.column }, text, {
     found: line.text,
     expected: 'an address of the container',

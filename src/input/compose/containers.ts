@@ -1,4 +1,7 @@
-/** The containers of a project, ready to start. */
+/**
+ * Builds the `Container` description (files, command, environment, network) from which the startup of a
+ * compose service is emulated.
+ */
 import { child } from '../../util/parsing/yamlTree.ts';
 import type { Container, Need, Site } from '../docker/container.ts';
 import type { Entry, Layer, Mount } from '../docker/files.ts';
@@ -10,15 +13,18 @@ import type { ComposeService } from './project.ts';
 import { neededBefore } from './reading/healthCheck.ts';
 import { isTrue } from './reading/nodes.ts';
 
-/** Entry point and command as Docker joins them: an `entrypoint:` drops the command of the image. */
+/**
+ * Joins the entry point and the command as Docker does: setting `entrypoint:` discards the image's default
+ * command.
+ */
 export function wordsOf({ service }: Place, image: Image): readonly string[] {
   const { entrypoint, command } = service;
-  const own = command?.words ?? (entrypoint === null ? image.command : []);
-  return [...(entrypoint?.words ?? image.entrypoint), ...own];
+  const commandArgs = command?.words ?? (entrypoint === null ? image.command : []);
+  return [...(entrypoint?.words ?? image.entrypoint), ...commandArgs];
 }
 
-/** What Docker writes into every container. */
-function ownFiles(hostname: string, address: string): Layer {
+/** The files that Docker creates in every container. */
+function dockerManagedFiles(hostname: string, address: string): Layer {
   const file = (text: string): Entry => ({ kind: 'file', text, executable: false, origin: null });
   return new Map([
     ['/dev/null', file('')],
@@ -27,15 +33,15 @@ function ownFiles(hostname: string, address: string): Layer {
   ]);
 }
 
-/** What is written there goes to the kernel, which a container may not change unless it is privileged. */
-const KERNEL = ['/sys', '/proc/sys'];
+/** Kernel file systems, which are read-only unless the container is privileged. */
+const KERNEL_PATHS = ['/sys', '/proc/sys'];
 
 function kernelMounts({ yaml, at }: ComposeService): readonly Mount[] {
   const readOnly = !isTrue(child(yaml, 'privileged'));
-  return KERNEL.map((target) => ({ target, source: null, content: null, readOnly, at }));
+  return KERNEL_PATHS.map((target) => ({ target, source: null, content: null, readOnly, at }));
 }
 
-function needsOf({ dependsOn, yaml }: ComposeService): readonly Need[] {
+function dependenciesOf({ dependsOn, yaml }: ComposeService): readonly Need[] {
   const healthy = neededBefore(yaml, 'service_healthy');
   const completed = neededBefore(yaml, 'service_completed_successfully');
   return dependsOn.map((service) => ({
@@ -44,8 +50,8 @@ function needsOf({ dependsOn, yaml }: ComposeService): readonly Need[] {
   }));
 }
 
-function siteOf(place: Place, { server }: Image): Site {
-  const { service, name, sharesWith, addresses } = place;
+function topologyOf(instance: Place, { server }: Image): Site {
+  const { service, name, sharesWith, addresses } = instance;
   const ports = service.ports.flatMap(({ published, target }) =>
     published === null ? [] : [[published, target] as const],
   );
@@ -57,34 +63,34 @@ function siteOf(place: Place, { server }: Image): Site {
     extraHosts: service.extraHosts,
     published: new Map(ports),
     version: server,
-    needs: needsOf(service),
+    needs: dependenciesOf(service),
     isRestarted: service.restart.name !== 'no',
   };
 }
 
-export function containerOf(place: Place, places: readonly Place[], image: Image): Container {
-  const { service, addresses, hostname } = place;
+export function containerOf(instance: Place, instances: readonly Place[], image: Image): Container {
+  const { service, addresses, hostname } = instance;
   const [first] = [...addresses.values()];
   const { layer, left } = buildImage(image);
-  const address = first?.address ?? (place.sharesWith === HOST ? HOST_GATEWAY : '127.0.0.1');
+  const address = first?.address ?? (instance.sharesWith === HOST ? HOST_GATEWAY : '127.0.0.1');
   const user = service.user ?? image.user;
   return {
-    site: siteOf(place, image),
+    site: topologyOf(instance, image),
     hostname,
     address,
-    fullName: place.names.at(-1)!,
-    hosts: hostsOf(place, places),
+    fullName: instance.names.at(-1)!,
+    hosts: hostsOf(instance, instances),
     isAlpine: image.isAlpine,
     installed: installedIn(image),
     files: {
-      image: new Map([...layer, ...ownFiles(hostname, address)]),
+      image: new Map([...layer, ...dockerManagedFiles(hostname, address)]),
       mounts: [...service.mounts, ...kernelMounts(service)],
       written: new Map(),
       read: new Set(),
     },
     build: left,
     call: {
-      words: wordsOf(place, image),
+      words: wordsOf(instance, image),
       environment: new Map([...image.environment, ...service.environment]),
       folder: service.workingFolder ?? image.workingFolder,
       isRoot: user === '' || user === 'root' || user.startsWith('0'),

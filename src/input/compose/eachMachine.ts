@@ -1,9 +1,15 @@
-/** `deploy.mode: global`: one container on each machine of a swarm, and nobody writes down how many machines it has. */
+/**
+ * `deploy.mode: global` runs one container per swarm machine. Compose files do not state the number of
+ * machines, so it is assumed.
+ */
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './project.ts';
 import { onEachMachine } from './reading/numbers.ts';
 
-/** `service` has a node. */
+/**
+ * Adds a note with the assumed container count. Call it only for services that run a Redis server or
+ * Sentinel.
+ */
 export function noteOnEachMachine({ name, count, yaml }: ComposeService, problems: Problems): void {
   const mode = onEachMachine(yaml);
   if (mode === undefined) return;

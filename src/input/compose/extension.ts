@@ -1,4 +1,7 @@
-/** `x-sentinelsim:` in a compose file, or `--set`: what its owner says where the files cannot be followed. */
+/**
+ * Reads the `x-sentinelsim:` compose extension and `--set`, with which users supply facts that cannot be
+ * derived from their files.
+ */
 
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
@@ -8,22 +11,26 @@ import type { Words } from './project.ts';
 import { readWords } from './reading/words.ts';
 
 const KEYS = ['allow', 'boxes', 'promise', 'run'];
-const AT = { file: '--set', line: 1, column: 1 };
+const SET_OPTION_POSITION = { file: '--set', line: 1, column: 1 };
 
 function scalar(text: string): YamlNode {
-  return { kind: 'scalar', at: AT, value: text, text, textColumn: 1 };
+  return { kind: 'scalar', at: SET_OPTION_POSITION, value: text, text, textColumn: 1 };
 }
 
-/** The extension with a value put at a place in it. */
+/** Returns a copy of `node` with `value` set at `path`. */
 function withSetting(node: YamlNode | null, path: readonly string[], value: YamlNode): YamlNode {
   const [key, ...rest] = path;
   if (key === undefined) return value;
   const entries = new Map(node?.kind === 'mapping' ? node.entries : []);
   const inner = withSetting(entries.get(key)?.value ?? null, rest, value);
-  return { kind: 'mapping', at: node?.at ?? AT, entries: entries.set(key, { keyAt: AT, value: inner }) };
+  return {
+    kind: 'mapping',
+    at: node?.at ?? SET_OPTION_POSITION,
+    entries: entries.set(key, { keyAt: SET_OPTION_POSITION, value: inner }),
+  };
 }
 
-/** `run.name=...`: the rest of a key is a name, which may have dots. */
+/** Splits a key such as `run.name` at the first dot only, because the name may contain dots. */
 function pathOf(key: string): readonly string[] {
   const dot = key.indexOf('.');
   return dot === -1 ? [key] : [key.slice(0, dot), key.slice(dot + 1)];
@@ -36,7 +43,10 @@ export function withSettings(node: YamlNode | null, settings: readonly Setting[]
   );
 }
 
-/** Service → the command that starts its server, or null where it runs none. */
+/**
+ * Maps a service name to the command that starts its server, or to null if the service runs no server
+ * (`off`).
+ */
 export type SaidCommands = ReadonlyMap<string, Words | null>;
 
 export function readSaidCommands(
@@ -64,7 +74,7 @@ export function readSaidCommands(
       });
     }
     const isOff = value.kind === 'scalar' && (value.text === 'off' || value.value === false);
-    commands.set(name, isOff ? null : readWords(value, { problems, own: problems }));
+    commands.set(name, isOff ? null : readWords(value, { problems, serviceProblems: problems }));
   }
   return commands;
 }

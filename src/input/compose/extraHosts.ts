@@ -1,4 +1,7 @@
-/** `extra_hosts` stand in the file /etc/hosts of a container, which counts before the names that Docker knows. */
+/**
+ * Applies and checks `extra_hosts`. Docker writes these entries to the container's /etc/hosts, so they take
+ * precedence over Docker's DNS.
+ */
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
@@ -6,48 +9,59 @@ import { list } from '../../util/text/numbers.ts';
 import type { Place } from './placing.ts';
 import type { ComposeService } from './project.ts';
 
-/** The host as containers see it: the gateway of Docker's default bridge. */
+/** The host's address as seen from containers: the gateway of Docker's default bridge. */
 export const HOST_GATEWAY = '172.17.0.1';
 
-type Hosts = ComposeService['extraHosts'];
+type ExtraHosts = ComposeService['extraHosts'];
 
-function located<Place extends { readonly host: string }>(place: Place, hosts: Hosts): Place {
-  const address = hosts.get(place.host);
-  if (address === undefined) return place;
-  return { ...place, host: address === 'host-gateway' ? HOST_GATEWAY : address };
+function resolveExtraHost<Endpoint extends { readonly host: string }>(
+  endpoint: Endpoint,
+  hosts: ExtraHosts,
+): Endpoint {
+  const address = hosts.get(endpoint.host);
+  if (address === undefined) return endpoint;
+  return { ...endpoint, host: address === 'host-gateway' ? HOST_GATEWAY : address };
 }
 
-/** A service that nobody finds any more by its name. */
+/** Warns if an `extra_hosts` entry shadows the hostname of a container with a different address. */
 export function warnOfHiddenNames(
   { name, at, extraHosts }: ComposeService,
-  places: readonly Place[],
+  instances: readonly Place[],
   problems: Problems,
 ): void {
   for (const [host, address] of extraHosts) {
-    const hidden = places.find(({ names }) => names.includes(host));
-    if (hidden === undefined) continue;
-    const isItself = hidden.service.name === name && isLoopback(address);
-    if (isItself || [...hidden.addresses.values()].some((each) => each.address === address)) continue;
-    addWarning(problems, at, `${name} does not find ${hidden.name} as ${host}: extra_hosts leads elsewhere`, {
-      found: `${host}:${address}`,
-      hint: `remove ${host} from extra_hosts`,
-    });
+    const shadowed = instances.find(({ names }) => names.includes(host));
+    if (shadowed === undefined) continue;
+    const isItself = shadowed.service.name === name && isLoopback(address);
+    if (isItself || [...shadowed.addresses.values()].some((each) => each.address === address)) continue;
+    addWarning(
+      problems,
+      at,
+      `${name} does not find ${shadowed.name} as ${host}: extra_hosts leads elsewhere`,
+      {
+        found: `${host}:${address}`,
+        hint: `remove ${host} from extra_hosts`,
+      },
+    );
   }
 }
 
-/** Names that Docker Desktop has, and Docker on Linux has not. */
-const OF_DESKTOP = /^(?:host|gateway)\.docker\.internal$/i;
+/** Hostnames that resolve on Docker Desktop but not on Docker for Linux. */
+const DOCKER_DESKTOP_HOST = /^(?:host|gateway)\.docker\.internal$/i;
 
-/** Sentinels end at a name that nobody knows; `extra_hosts` have been put in place of theirs. */
+/**
+ * Warns of Sentinels that monitor a Docker Desktop hostname: on Linux they exit because it does not resolve.
+ * Expects `extra_hosts` to be applied to `sentinels` already.
+ */
 export function warnOfDesktopNames(sentinels: readonly SentinelDraft[], problems: Problems): void {
-  const found = sentinels.flatMap(({ node }) => {
-    const master = node.config.masters.find(({ host }) => OF_DESKTOP.test(host));
+  const affected = sentinels.flatMap(({ node }) => {
+    const master = node.config.masters.find(({ host }) => DOCKER_DESKTOP_HOST.test(host));
     return master === undefined ? [] : [{ node, host: master.host }];
   });
-  const [first] = found;
+  const [first] = affected;
   if (first === undefined) return;
-  const names = list(found.map(({ node }) => node.name));
-  const verb = found.length === 1 ? 'does' : 'do';
+  const names = list(affected.map(({ node }) => node.name));
+  const verb = affected.length === 1 ? 'does' : 'do';
   const message = `On Linux ${names} ${verb} not start: only Docker Desktop knows the name ${first.host} by itself`;
   addWarning(problems, first.node.at, message, {
     hint: `extra_hosts: ["${first.host}:host-gateway"], for each of the services`,
@@ -55,22 +69,22 @@ export function warnOfDesktopNames(sentinels: readonly SentinelDraft[], problems
   });
 }
 
-export function redisWithHosts(draft: RedisDraft, hosts: Hosts): RedisDraft {
+export function redisWithHosts(draft: RedisDraft, hosts: ExtraHosts): RedisDraft {
   const { config } = draft.node;
   if (config.replicaof === null || !hosts.has(config.replicaof.host)) return draft;
   return {
     ...draft,
-    node: { ...draft.node, config: { ...config, replicaof: located(config.replicaof, hosts) } },
+    node: { ...draft.node, config: { ...config, replicaof: resolveExtraHost(config.replicaof, hosts) } },
   };
 }
 
-export function sentinelWithHosts(draft: SentinelDraft, hosts: Hosts): SentinelDraft {
+export function sentinelWithHosts(draft: SentinelDraft, hosts: ExtraHosts): SentinelDraft {
   if (hosts.size === 0) return draft;
   const { config } = draft.node;
   const masters = config.masters.map((master) => ({
-    ...located(master, hosts),
-    knownReplicas: master.knownReplicas.map((known) => located(known, hosts)),
-    knownSentinels: master.knownSentinels.map((known) => located(known, hosts)),
+    ...resolveExtraHost(master, hosts),
+    knownReplicas: master.knownReplicas.map((known) => resolveExtraHost(known, hosts)),
+    knownSentinels: master.knownSentinels.map((known) => resolveExtraHost(known, hosts)),
   }));
   return { ...draft, node: { ...draft.node, config: { ...config, masters } } };
 }

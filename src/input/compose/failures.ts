@@ -1,4 +1,4 @@
-/** Why no server starts in a container that is meant to have one. */
+/** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 import { basename, dirname, relative } from 'node:path';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
@@ -17,39 +17,50 @@ function commandOf(service: ComposeService): string {
   return ownWords(service).join(' ');
 }
 
-/** Text whose lines were joined: what needs them is lost. */
+/**
+ * Hint for a command that writes a file but is folded YAML text (`>`), which loses the line breaks. Empty if
+ * that does not apply.
+ */
 function foldedHint(service: ComposeService): string {
   const { command, entrypoint } = service;
   if (command?.folded !== true && entrypoint?.folded !== true) return '';
   if (!/[<>]|\btee\b/.test(commandOf(service))) return '';
-  const what = commandOf(service).includes('<<')
+  const consequence = commandOf(service).includes('<<')
     ? 'so the here-document has no end'
     : 'so a configuration that it writes is one line';
-  return `the text is folded (>): its lines are joined with blanks, ${what}; write | in place of >`;
+  return `the text is folded (>): its lines are joined with blanks, ${consequence}; write | in place of >`;
 }
 
-/** The word that is to end a here-document, where blanks before it keep it from doing so; null: none is. */
-function indentedEnd(service: ComposeService): string | null {
+/**
+ * Finds a here-document delimiter that is indented and therefore does not end the document. Null if there is
+ * none.
+ */
+function findIndentedDelimiter(service: ComposeService): string | null {
   for (const word of ownWords(service)) {
-    for (const [, dash, end = ''] of word.matchAll(/(?<!<)<<(-?)\s*['"\\]?(\w+)/g)) {
+    for (const [, dash, delimiter = ''] of word.matchAll(/(?<!<)<<(-?)\s*['"\\]?(\w+)/g)) {
       const lines = word.split('\n').map((line) => (dash === '-' ? line.replace(/^\t+/, '') : line));
-      if (!lines.includes(end) && lines.some((line) => line.trim() === end)) return end;
+      if (!lines.includes(delimiter) && lines.some((line) => line.trim() === delimiter)) return delimiter;
     }
   }
   return null;
 }
 
-function reportIndentedEnd(service: ComposeService, at: Position, end: string, problems: Problems): void {
-  const why = `blanks stand before ${end}, so the here-document takes all that follows it`;
+function reportIndentedDelimiter(
+  service: ComposeService,
+  at: Position,
+  delimiter: string,
+  problems: Problems,
+): void {
+  const why = `blanks stand before ${delimiter}, so the here-document takes all that follows it`;
   const isFolded = service.command?.folded === true || service.entrypoint?.folded === true;
   addError(problems, at, `${service.name} ends before a server starts: ${why}`, {
     found: commandOf(service),
-    expected: `${end} at the very start of its line`,
+    expected: `${delimiter} at the very start of its line`,
     hint: `${isFolded ? 'write | in place of >, and ' : ''}indent no line of the command further than its first`,
   });
 }
 
-/** Empty: all variables have values. */
+/** Hint that lists the service's variables without a value. Empty if there are none. */
 export function unsetHint({ unset }: ComposeService): string {
   const [first] = unset;
   if (first === undefined) return '';
@@ -57,26 +68,29 @@ export function unsetHint({ unset }: ComposeService): string {
   return `${which}: write ${first}=... into .env, as the variables of your shell are not read here`;
 }
 
-/** A line that would be right with one word more: the place of a variable that is empty. */
-function lacksWord({ found, expected }: Diagnostic): boolean {
-  const [written, asked] = [found, expected].map((text) => text.trim().split(/\s+/));
-  return asked!.length > written!.length && asked![0] === written![0];
+/** Whether the rejected line has fewer arguments than expected, which suggests an empty variable. */
+function lacksArgument({ found, expected }: Diagnostic): boolean {
+  const [foundArgs, expectedArgs] = [found, expected].map((text) => text.trim().split(/\s+/));
+  return expectedArgs!.length > foundArgs!.length && expectedArgs![0] === foundArgs![0];
 }
 
-/** Errors in a configuration that a folded text wrote are about the folding, others often about a variable that is empty. */
-export function withCauses(found: readonly Diagnostic[], service: ComposeService): readonly Diagnostic[] {
+/** Adds the likely cause to configuration errors as a hint: an empty variable or folded YAML text. */
+export function withCauses(
+  diagnostics: readonly Diagnostic[],
+  service: ComposeService,
+): readonly Diagnostic[] {
   const unset = unsetHint(service);
-  return found.map((each) => {
+  return diagnostics.map((each) => {
     if (each.severity !== 'error') return each;
-    if (unset !== '' && lacksWord(each)) return { ...each, hint: unset, rule: 'does-not-start' };
+    if (unset !== '' && lacksArgument(each)) return { ...each, hint: unset, rule: 'does-not-start' };
     const folded = foldedHint(service);
     if (folded !== '') return { ...each, hint: folded, rule: 'does-not-start' };
     return { ...each, hint: each.hint || unset };
   });
 }
 
-/** The way out of what a script says last. */
-const WAYS_OUT: readonly (readonly [RegExp, string])[] = [
+/** Suggested fixes, each with a pattern for the last message of the failed script. */
+const FIXES: readonly (readonly [RegExp, string])[] = [
   [/lines end in \\r\\n/, LINE_ENDS],
   [
     /resource busy/i,
@@ -84,8 +98,8 @@ const WAYS_OUT: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Why nobody answers there, or not as the script wants it. */
-function obstacle({ container, why, what }: Awaited, name: string): string {
+/** Describes why the server that a script waits for is unreachable or gives an unexpected reply. */
+function describeObstacle({ container, why, what }: Awaited, name: string): string {
   switch (why) {
     case 'unknown':
       return 'and no container of this project has that name';
@@ -103,22 +117,27 @@ function obstacle({ container, why, what }: Awaited, name: string): string {
   }
 }
 
-function wayOutOf({ host, why, what }: Awaited, { environment, name }: ComposeService): string {
+function fixForAwaited({ host, why, what }: Awaited, { environment, name }: ComposeService): string {
   if (why !== 'unknown') return what === name ? 'let one of them start without asking the other' : '';
   const [variable] = [...environment].find(([, value]) => value === host) ?? [];
   const where = variable === undefined ? `in the script of ${name}` : `in ${variable}`;
   return `add a service ${host}, or name one that is there ${where}`;
 }
 
-function sayItself(name: string): string {
+function overrideHint(name: string): string {
   return `say what runs there: x-sentinelsim: { run: { ${name}: "redis-server ..." } }`;
 }
 
-function reportUnfollowed(service: ComposeService, at: Position, program: string, problems: Problems): void {
+function reportUnknownProgram(
+  service: ComposeService,
+  at: Position,
+  program: string,
+  problems: Problems,
+): void {
   const { name } = service;
   addError(problems, at, `the start of ${name} calls ${program}, and what that does is not known here`, {
     found: commandOf(service),
-    hint: sayItself(name),
+    hint: overrideHint(name),
     rule: UNKNOWN,
   });
 }
@@ -132,7 +151,7 @@ function reportDaemon(service: ComposeService, at: Position, program: string, pr
   });
 }
 
-function reportEndless(
+function reportEndlessStartup(
   service: ComposeService,
   at: Position,
   { awaited, message }: Extract<Failure, { why: 'endless' }>,
@@ -141,54 +160,66 @@ function reportEndless(
   const { name } = service;
   const found = commandOf(service);
   if (awaited !== undefined) {
-    const reason = `it waits for ${awaited.host}:${awaited.port}, ${obstacle(awaited, name)}`;
-    const hint = wayOutOf(awaited, service);
+    const reason = `it waits for ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
+    const hint = fixForAwaited(awaited, service);
     addError(problems, at, `the start of ${name} never ends: ${reason}`, { found, hint });
     return;
   }
-  const said = message ? `: ${message}` : '';
-  addError(problems, at, `the start of ${name} takes too long to be followed, or never ends${said}`, {
+  const detail = message ? `: ${message}` : '';
+  addError(problems, at, `the start of ${name} takes too long to be followed, or never ends${detail}`, {
     found,
-    hint: sayItself(name),
+    hint: overrideHint(name),
     rule: UNKNOWN,
   });
 }
 
-function reportEnd(
+function reportEarlyExit(
   service: ComposeService,
   at: Position,
   { status, message, awaited }: Extract<Failure, { why: 'ended' }>,
   problems: Problems,
 ): void {
-  const end = isMeantAsServer(service) ? indentedEnd(service) : null;
-  if (end !== null) {
-    reportIndentedEnd(service, at, end, problems);
+  const delimiter = isMeantAsServer(service) ? findIndentedDelimiter(service) : null;
+  if (delimiter !== null) {
+    reportIndentedDelimiter(service, at, delimiter, problems);
     return;
   }
   if (status === 0 && message === '') return;
   const { name } = service;
-  const asked =
+  const failedRequest =
     awaited === undefined || awaited.why === 'answers'
       ? ''
-      : `it asked ${awaited.host}:${awaited.port}, ${obstacle(awaited, name)}`;
-  const words = [message, asked].filter((text) => text !== '').join('; ');
-  const wayOut = WAYS_OUT.find(([pattern]) => pattern.test(message))?.[1];
-  addError(problems, at, `${name} ends before a server starts, with status ${status}: ${words}`, {
+      : `it asked ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
+  const reason = [message, failedRequest].filter((text) => text !== '').join('; ');
+  const fix = FIXES.find(([pattern]) => pattern.test(message))?.[1];
+  addError(problems, at, `${name} ends before a server starts, with status ${status}: ${reason}`, {
     found: commandOf(service),
-    hint: foldedHint(service) || (wayOut ?? unsetHint(service)),
+    hint: foldedHint(service) || (fix ?? unsetHint(service)),
   });
 }
 
-/** Whether a program may be in a container although nobody here knows it: only those of Redis' own images are known. */
-function mayHave({ flavour, steps }: Image, { mounts }: ComposeService, program: string): boolean {
-  const isIn = (path: string) => basename(path) === program || listFolder(path).includes(program);
-  const isBuiltIn = steps.some((step) =>
-    step.do === 'run' ? step.script.includes(program) : 'path' in step.from && isIn(step.from.path),
+/**
+ * Whether the container may have a program that the emulator does not know. Only the contents of recognised
+ * Redis images are known, and a build step or mount can add programs.
+ */
+function mayHaveProgram({ flavour, steps }: Image, { mounts }: ComposeService, program: string): boolean {
+  const providesProgram = (path: string) => basename(path) === program || listFolder(path).includes(program);
+  const isAddedByBuild = steps.some((step) =>
+    step.do === 'run'
+      ? step.script.includes(program)
+      : 'path' in step.from && providesProgram(step.from.path),
   );
-  return flavour === 'other' || isBuiltIn || mounts.some(({ source }) => source !== null && isIn(source));
+  return (
+    flavour === 'other' ||
+    isAddedByBuild ||
+    mounts.some(({ source }) => source !== null && providesProgram(source))
+  );
 }
 
-/** False: it is a job, a client or another server, and none of our business. */
+/**
+ * Reports a failed container start. Returns false if the container is irrelevant: a job, a client or another
+ * kind of server.
+ */
 export function reportFailure(
   { service }: Place,
   image: Image,
@@ -198,7 +229,7 @@ export function reportFailure(
   if (failure.why === 'other-program') return false;
   const at = (service.command ?? service.entrypoint)?.at ?? service.at;
   if (failure.why === 'endless') {
-    reportEndless(service, at, failure, problems);
+    reportEndlessStartup(service, at, failure, problems);
     return true;
   }
   if (failure.why === 'daemon') {
@@ -206,33 +237,40 @@ export function reportFailure(
     return true;
   }
   const { unknown } = failure;
-  if (unknown === undefined || !mayHave(image, service, unknown)) reportEnd(service, at, failure, problems);
+  if (unknown === undefined || !mayHaveProgram(image, service, unknown))
+    reportEarlyExit(service, at, failure, problems);
   else if (image.server === null && !isMeantAsServer(service)) return false;
-  else reportUnfollowed(service, at, unknown, problems);
+  else reportUnknownProgram(service, at, unknown, problems);
   return true;
 }
 
-/** What the build of a service asks for and does not find; null: nothing. */
-function missingFor({ build }: ComposeService): string | null {
+/** The missing build context or Dockerfile of a service. Null if nothing is missing. */
+function findMissingBuildPath({ build }: ComposeService): string | null {
   if (build === null || isRemote(build.context)) return null;
   if (pathKind(build.context) === 'missing') return build.context;
   return findDockerfile(build) === null && 'file' in build.dockerfile ? build.dockerfile.file : null;
 }
 
-/** The image of an application that cannot be built says nothing of Redis. */
-export function noteBuild(found: readonly Diagnostic[], problems: Problems): void {
-  const first = found.find(({ severity }) => severity === 'error')!;
+/**
+ * Reports the first build error of an application image as a warning, because it does not affect the Redis
+ * nodes.
+ */
+export function noteBuild(diagnostics: readonly Diagnostic[], problems: Problems): void {
+  const first = diagnostics.find(({ severity }) => severity === 'error')!;
   const message = `Docker Compose starts nothing: ${first.message}`;
   problems.push({ ...first, severity: 'warning', message, rule: 'does-not-start' });
 }
 
-/** Docker Compose asks for the files and folders of all services, whatever they run. */
+/**
+ * Warns of missing build inputs and env files. Docker Compose requires them for every service, including
+ * those unrelated to Redis.
+ */
 export function noteMissingFiles(services: readonly ComposeService[], problems: Problems): void {
-  const unbuilt = services.find((service) => missingFor(service) !== null);
-  if (unbuilt !== undefined) {
-    const { at } = unbuilt.build!;
-    const path = relative(dirname(at.file), missingFor(unbuilt)!);
-    const text = `Docker Compose starts nothing while ${path} is missing, from which it builds ${unbuilt.name}`;
+  const unbuildable = services.find((service) => findMissingBuildPath(service) !== null);
+  if (unbuildable !== undefined) {
+    const { at } = unbuildable.build!;
+    const path = relative(dirname(at.file), findMissingBuildPath(unbuildable)!);
+    const text = `Docker Compose starts nothing while ${path} is missing, from which it builds ${unbuildable.name}`;
     addWarning(problems, at, text, { found: path, hint: FOLDER_MISSING, rule: 'does-not-start' });
   }
   const missing = services.flatMap((service) =>

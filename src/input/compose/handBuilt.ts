@@ -1,4 +1,6 @@
-/** Images that the owner of a project builds by hand: its scripts, its Makefile or its README say how. */
+/**
+ * Finds out how images are built outside the compose file, from the project's scripts, Makefile or README.
+ */
 import { basename, dirname, join, resolve } from 'node:path';
 import { startOf } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
@@ -10,38 +12,46 @@ import { filesThatTell, filledIn, type Values, valuesIn } from './toldBeside.ts'
 
 const DEPTH_MAX = 3;
 
-/** Options of `docker build` with a value of their own word that change nothing here. */
-const WITH_VALUE =
+/** `docker build` options that take a separate value argument and are ignored. */
+const IGNORED_VALUE_OPTION =
   /^--(?:platform|network|progress|label|cache-from|cache-to|output|builder|add-host|secret|ssh)$/;
 
-/** Without its registry, and with a tag: `localhost:5000/redis` is what `redis:latest` was pushed as. */
-function plainName(image: string): string {
+/** Strips the registry and adds the default tag: `localhost:5000/redis` becomes `redis:latest`. */
+function normalizeImageName(image: string): string {
   const name = image.replace(/^[\w-]+[.:][\w.:-]*\//, '');
   return /:[^/]*$/.test(name) ? name : `${name}:latest`;
 }
 
-/** Of an image whose tag a script puts in: any. */
-function anyTag(image: string): string {
-  return plainName(image).replace(/:[^/]*$/, ':$');
+/** Lookup key that matches any tag, for images whose tag comes from a script variable. */
+function wildcardTagKey(image: string): string {
+  return normalizeImageName(image).replace(/:[^/]*$/, ':$');
 }
 
-/** Scripts of a folder of their own are often called from the one above. */
-function startOfPaths(folder: string, path: string): string {
-  const isThere = (from: string) => pathKind(resolve(from, path)) !== 'missing';
-  return isThere(folder) || !isThere(dirname(folder)) ? folder : dirname(folder);
+/**
+ * The folder that `path` is relative to: `folder`, or its parent if the path exists only there. Scripts in a
+ * subfolder are often run from the parent.
+ */
+function baseFolderFor(folder: string, path: string): string {
+  const existsIn = (from: string) => pathKind(resolve(from, path)) !== 'missing';
+  return existsIn(folder) || !existsIn(dirname(folder)) ? folder : dirname(folder);
 }
 
-/** Where a command of a text runs: the folder that the last `cd` before it leads to. */
-function folderAt(text: string, index: number, folder: string): string {
+/**
+ * The working directory of the command at offset `index` of a script: the target of the last preceding `cd`.
+ */
+function workingFolderAt(text: string, index: number, folder: string): string {
   const changes = text.slice(0, index).matchAll(/(?:^|[\n;&(])[ \t]*cd[ \t]+["']?([\w./-]+)/g);
   const [, path = '.'] = [...changes].at(-1) ?? [];
   return pathKind(resolve(folder, path)) === 'folder' ? join(folder, path) : folder;
 }
 
-const COMMAND = /\bdocker\s+(?:image\s+|buildx\s+)?build\s+([^\n;&|`#]+)/g;
+const BUILD_COMMAND = /\bdocker\s+(?:image\s+|buildx\s+)?build\s+([^\n;&|`#]+)/g;
 
-/** The images that a command makes, and how; null: a variable in it says where from. */
-function readCommand(
+/**
+ * Parses `docker build` arguments into pairs of image name and build. Empty if the context is missing, or if
+ * it or the Dockerfile is a URL or has an unresolved variable.
+ */
+function parseBuildCommand(
   text: string,
   values: Values,
   folder: string,
@@ -62,11 +72,11 @@ function readCommand(
     else if (option === '--build-arg') {
       const [name = '', ...given] = value().split('=');
       args.set(name, given.join('='));
-    } else if (WITH_VALUE.test(option)) value();
+    } else if (IGNORED_VALUE_OPTION.test(option)) value();
     else if (!option.startsWith('-')) context = filledIn(words[index]!, values);
   }
   if (context === '' || /\$|:\/\//.test(context + (dockerfile ?? ''))) return [];
-  const from = startOfPaths(folder, context);
+  const from = baseFolderFor(folder, context);
   const build: Build = {
     at: startOf(file),
     context: pathFrom(from, context),
@@ -79,37 +89,40 @@ function readCommand(
   };
   return images.map((image) => {
     const name = filledIn(image, values);
-    return [/:[^/]*\$/.test(image) ? anyTag(name) : plainName(name), build];
+    return [/:[^/]*\$/.test(image) ? wildcardTagKey(name) : normalizeImageName(name), build];
   });
 }
 
-const COMPOSE = /\bdocker(?:-|\s+)compose\s([^\n;&|`#]*\s(?:build|up)\b)/g;
+const COMPOSE_COMMAND = /\bdocker(?:-|\s+)compose\s([^\n;&|`#]*\s(?:build|up)\b)/g;
 const COMPOSE_FILE = /(?:^|\s)(?:-f|--file)[\s=]+(\S+)/g;
 
-/** The images of the services that have a build in the files that a command names, each over those before it. */
+/**
+ * Pairs of image name and build for the services that a `docker compose -f ...` command builds. Later files
+ * override earlier ones.
+ */
 function readComposeCommand(text: string, folder: string): readonly (readonly [string, Build])[] {
   const named = [...text.matchAll(COMPOSE_FILE)].map(([, file]) => file!);
   if (named.length === 0) return [];
-  const from = startOfPaths(folder, named[0]!);
+  const from = baseFolderFor(folder, named[0]!);
   const files = named.map((file) => pathFrom(from, file));
   if (files.some((file) => pathKind(file) !== 'file')) return [];
   const project = readProject(files, { profiles: ['*'], isTolerant: true }, []);
   return (project?.services ?? []).flatMap(({ image, build }) =>
-    image === '' || build === null ? [] : [[plainName(image), build] as const],
+    image === '' || build === null ? [] : [[normalizeImageName(image), build] as const],
   );
 }
 
-/** A folder with a Dockerfile that has the name of an image is what that is built from, as a rule. */
-function builtFromNamesake(folder: string, image: string, depth = 0): Build | undefined {
-  const own = image.replace(/^.*\//, '').replace(/[:@].*$/, '');
-  // `redis/sentinel` is where redis-sentinel is built, too.
-  const isNamesake = (path: string) =>
-    basename(path) === own || `${basename(dirname(resolve(path)))}-${basename(path)}` === own;
+/** Finds a folder that is named after the image and has a Dockerfile; the image is usually built from it. */
+function findBuildByFolderName(folder: string, image: string, depth = 0): Build | undefined {
+  const shortName = image.replace(/^.*\//, '').replace(/[:@].*$/, '');
+  // The folder `redis/sentinel` also matches the image `redis-sentinel`.
+  const matchesName = (path: string) =>
+    basename(path) === shortName || `${basename(dirname(resolve(path)))}-${basename(path)}` === shortName;
   const folders = listFolder(folder)
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .map((name) => join(folder, name))
     .filter((path) => pathKind(path) === 'folder');
-  const context = folders.find((path) => isNamesake(path) && pathKind(join(path, 'Dockerfile')) === 'file');
+  const context = folders.find((path) => matchesName(path) && pathKind(join(path, 'Dockerfile')) === 'file');
   if (context !== undefined) {
     const file = join(context, 'Dockerfile');
     return {
@@ -123,54 +136,66 @@ function builtFromNamesake(folder: string, image: string, depth = 0): Build | un
   }
   if (depth === DEPTH_MAX - 1) return undefined;
   return folders
-    .map((path) => builtFromNamesake(path, image, depth + 1))
+    .map((path) => findBuildByFolderName(path, image, depth + 1))
     .find((build) => build !== undefined);
 }
 
-/** Compose files have a folder of their own in some projects, beside those of the images; null: the project is no larger. */
-function topAbove(folder: string): string | null {
+/**
+ * The parent folder if it is a repository root, otherwise null. Some projects keep compose files in a
+ * subfolder next to the image folders.
+ */
+function parentRepositoryRoot(folder: string): string | null {
   const above = join(folder, '..');
   return pathKind(join(above, '.git')) === 'missing' ? null : above;
 }
 
-function namesakeAround(folder: string, image: string): Build | undefined {
-  const top = topAbove(folder);
+function findBuildInRepository(folder: string, image: string): Build | undefined {
+  const root = parentRepositoryRoot(folder);
   return (
-    builtFromNamesake(folder, image) ??
-    (top === null ? undefined : builtFromNamesake(top, image, DEPTH_MAX - 1))
+    findBuildByFolderName(folder, image) ??
+    (root === null ? undefined : findBuildByFolderName(root, image, DEPTH_MAX - 1))
   );
 }
 
-const STACK = /\bdocker\s+stack\s+(?:deploy|up)\s[^\n;&|`#]*?\s([a-z][\w-]*)\s*$/gim;
+const STACK_DEPLOY_COMMAND = /\bdocker\s+stack\s+(?:deploy|up)\s[^\n;&|`#]*?\s([a-z][\w-]*)\s*$/gim;
 
-/** The names under which the owner of a project deploys it on a swarm. */
+/** The stack names that the project's scripts and docs pass to `docker stack deploy`. */
 export function stacksOf(folder: string): readonly string[] {
   const names = filesThatTell(folder).flatMap((file) => {
     const opened = readText(file);
-    return 'text' in opened ? [...opened.text.matchAll(STACK)].map(([, name]) => name!) : [];
+    return 'text' in opened ? [...opened.text.matchAll(STACK_DEPLOY_COMMAND)].map(([, name]) => name!) : [];
   });
   return [...new Set(names)];
 }
 
-/** Finds how an image is built; undefined: nobody says it. The files are read when the first one is asked for. */
+/**
+ * Returns a lookup from image name to build, which yields undefined if no build is found. The project's files
+ * are read on the first lookup.
+ */
 export function handBuilds(folder: string): (image: string) => Build | undefined {
-  let found: ReadonlyMap<string, Build> | null = null;
+  let builds: ReadonlyMap<string, Build> | null = null;
   return (image) => {
-    const top = topAbove(folder);
-    found ??= new Map(
-      [...filesThatTell(folder), ...(top === null ? [] : filesThatTell(top, DEPTH_MAX))].flatMap((file) => {
+    const root = parentRepositoryRoot(folder);
+    builds ??= new Map(
+      [...filesThatTell(folder), ...(root === null ? [] : filesThatTell(root, DEPTH_MAX))].flatMap((file) => {
         const opened = readText(file);
         const text = 'text' in opened ? opened.text.replace(/\\\r?\n/g, ' ') : '';
         const folder = dirname(file);
         const values = valuesIn(text);
         return [
-          ...[...text.matchAll(COMPOSE)].flatMap(([, command]) => readComposeCommand(command!, folder)),
-          ...[...text.matchAll(COMMAND)].flatMap(({ 1: command, index }) =>
-            readCommand(command!, values, folderAt(text, index, folder), file),
+          ...[...text.matchAll(COMPOSE_COMMAND)].flatMap(([, command]) =>
+            readComposeCommand(command!, folder),
+          ),
+          ...[...text.matchAll(BUILD_COMMAND)].flatMap(({ 1: command, index }) =>
+            parseBuildCommand(command!, values, workingFolderAt(text, index, folder), file),
           ),
         ];
       }),
     );
-    return found.get(plainName(image)) ?? found.get(anyTag(image)) ?? namesakeAround(folder, image);
+    return (
+      builds.get(normalizeImageName(image)) ??
+      builds.get(wildcardTagKey(image)) ??
+      findBuildInRepository(folder, image)
+    );
   };
 }

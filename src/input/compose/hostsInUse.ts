@@ -1,17 +1,20 @@
-/** Hosts that configurations name: where nodes look for each other, and what they announce. */
+/** Collects the hosts that node configurations refer to: masters, known replicas and announced addresses. */
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 
-/** `withPeers`: also where Sentinels noted each other, which is of no consequence, as they say hello from where they are. */
+/**
+ * `withPeers` also includes `known-sentinel` hosts. Those need not be valid, because Sentinels announce their
+ * current address in hello messages.
+ */
 export function hostsInUse(
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
   withPeers: boolean,
 ): ReadonlySet<string> {
-  const ofServers = redis.flatMap(({ node: { config } }) => [
+  const serverHosts = redis.flatMap(({ node: { config } }) => [
     config.replicaof?.host,
     config.replicaAnnounceIp,
   ]);
-  const ofSentinels = sentinels.flatMap(({ node: { config } }) => [
+  const sentinelHosts = sentinels.flatMap(({ node: { config } }) => [
     config.announceIp,
     ...config.masters.flatMap(({ host, knownReplicas, knownSentinels }) => [
       host,
@@ -19,5 +22,7 @@ export function hostsInUse(
       ...(withPeers ? knownSentinels.map((known) => known.host) : []),
     ]),
   ]);
-  return new Set([...ofServers, ...ofSentinels].filter((host) => host != null && host !== '') as string[]);
+  return new Set(
+    [...serverHosts, ...sentinelHosts].filter((host) => host != null && host !== '') as string[],
+  );
 }

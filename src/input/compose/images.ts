@@ -1,4 +1,7 @@
-/** The image of a service: built from its Dockerfile, or known by its name. */
+/**
+ * Resolves the image of a service, from its Dockerfile or from a known image name, and reports unknown
+ * images.
+ */
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
 import { addError, addNote, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
 import { list } from '../../util/text/numbers.ts';
@@ -12,14 +15,14 @@ import { ownWords } from './ownWords.ts';
 import type { ComposeProject, ComposeService } from './project.ts';
 import { reportRelative } from './relatives.ts';
 
-/** How images come to be that nobody publishes. */
+/** Build definitions of the project's local, unpublished images. */
 export interface Builds {
-  /** Those that services of the project build, by the names that others can use. */
-  readonly ofServices: ReadonlyMap<string, Build>;
-  readonly byHand: ReturnType<typeof handBuilds>;
+  /** Images built by compose services, keyed by the tagged name that other services can refer to. */
+  readonly fromServices: ReadonlyMap<string, Build>;
+  readonly findManual: ReturnType<typeof handBuilds>;
 }
 
-function tagged(image: string): string {
+function withDefaultTag(image: string): string {
   return /:[^/]*$/.test(image) ? image : `${image}:latest`;
 }
 
@@ -28,48 +31,52 @@ export function buildsOf({ name, folder, services, inactive }: ComposeProject): 
     service.build === null ? [] : [[service.image || `${name}-${service.name}`, service.build] as const],
   );
   return {
-    ofServices: new Map(built.map(([image, build]) => [tagged(image), build])),
-    byHand: handBuilds(folder),
+    fromServices: new Map(built.map(([image, build]) => [withDefaultTag(image), build])),
+    findManual: handBuilds(folder),
   };
 }
 
-/** Null: the build cannot be read, and `problems` say why. */
+/** Resolves the image of a service. Null if its build cannot be read; the reason is added to `problems`. */
 export function imageOf(service: ComposeService, builds: Builds, problems: Problems): Image | null {
   const { build, name, image } = service;
-  const own = build ?? builds.ofServices.get(tagged(image));
-  if (own !== undefined) return readBuild(own, problems);
+  const definition = build ?? builds.fromServices.get(withDefaultTag(image));
+  if (definition !== undefined) return readBuild(definition, problems);
   const known = imageNamed(image);
-  if (known.flavour !== 'other' || !(isMeantAsServer(service) || PART.test(`${name} ${image}`))) return known;
-  const byHand = builds.byHand(image);
-  const built = byHand === undefined ? null : readBuild(byHand, []);
+  if (known.flavour !== 'other' || !(isMeantAsServer(service) || ROLE_WORD.test(`${name} ${image}`)))
+    return known;
+  const manualBuild = builds.findManual(image);
+  const built = manualBuild === undefined ? null : readBuild(manualBuild, []);
   if (built === null) return known;
-  addNote(problems, service.at, `the image of ${name} is taken to be built as ${byHand!.at.file} says`, {
+  addNote(problems, service.at, `the image of ${name} is taken to be built as ${manualBuild!.at.file} says`, {
     found: image,
   });
   return built;
 }
 
-/** What a service says of its part among servers that fail over. */
-const PART = /sentinel|slave|replica|master|primary|secondary/i;
+/** Words that suggest a role in a failover setup. */
+const ROLE_WORD = /sentinel|slave|replica|master|primary|secondary/i;
 
-function wordsOf(service: ComposeService): string {
+function searchableText(service: ComposeService): string {
   const { name, image, environment } = service;
   return [name, image, ...ownWords(service), ...[...environment].flat()].join(' ');
 }
 
-const PORTS = [REDIS_PORT, SENTINEL_PORT];
+const DEFAULT_PORTS = [REDIS_PORT, SENTINEL_PORT];
 
-/** Whether a failover may depend on what it starts. */
+/** Whether a failover may depend on this service, judging by its names and ports. */
 function isNeeded(service: ComposeService, isComplete: boolean): boolean {
   const { name, image, ports } = service;
-  if (namesServer(image)) return !isComplete || PART.test(wordsOf(service));
+  if (namesServer(image)) return !isComplete || ROLE_WORD.test(searchableText(service));
   if (isComplete || isTool(image) || isTool(name)) return false;
-  return namesServer(name) || (PART.test(name) && ports.some(({ target }) => PORTS.includes(target)));
+  return (
+    namesServer(name) || (ROLE_WORD.test(name) && ports.some(({ target }) => DEFAULT_PORTS.includes(target)))
+  );
 }
 
 /**
- * Images that may start servers, and we cannot see which. Gives the services without which nothing can be said of a failover;
- * `isComplete`: others have servers and Sentinels.
+ * Reports services whose image is unknown but may start a server.
+ * @param isComplete whether other services already provide both Redis servers and Sentinels.
+ * @returns the names of the services without which a failover cannot be analysed.
  */
 export function reportUnknownImages(
   services: readonly ComposeService[],
@@ -77,17 +84,17 @@ export function reportUnknownImages(
   problems: Problems,
 ): readonly string[] {
   const needed = services.filter((service) => isNeeded(service, isComplete));
-  const aside = services.filter((service) => !needed.includes(service) && namesServer(service.image));
-  // That a service has none has been said.
+  const ignored = services.filter((service) => !needed.includes(service) && namesServer(service.image));
+  // Skip services without an image: they are already reported.
   for (const image of new Set(needed.flatMap((service) => service.image || []))) {
     const [first, ...others] = needed.filter((service) => service.image === image);
-    const relative = relativeIn(image);
-    if (relative !== undefined) {
-      reportRelative(first!, relative, problems);
+    const product = relativeIn(image);
+    if (product !== undefined) {
+      reportRelative(first!, product, problems);
       continue;
     }
     const { name, at } = first!;
-    const call = /sentinel/.test(`${name} ${image}`)
+    const exampleCommand = /sentinel/.test(`${name} ${image}`)
       ? 'redis-sentinel /path/sentinel.conf'
       : 'redis-server ...';
     const names = list([name, ...others.map((other) => other.name)]);
@@ -95,14 +102,14 @@ export function reportUnknownImages(
     addError(problems, at, `what the image of ${names} starts is not known`, {
       found: image,
       expected: 'redis, valkey/valkey, bitnami/redis, bitnami/redis-sentinel, or a build',
-      hint: `say it in the compose file: x-sentinelsim: { run: { ${name}: "${call}" } }${more}, or off where it is no Redis`,
+      hint: `say it in the compose file: x-sentinelsim: { run: { ${name}: "${exampleCommand}" } }${more}, or off where it is no Redis`,
       rule: UNKNOWN,
     });
   }
-  if (aside.length > 0) {
-    const names = list(aside.map(({ name }) => name));
-    const text = `what ${names} ${aside.length === 1 ? 'starts is not known: it is' : 'start is not known: they are'} left out`;
-    addNote(problems, aside[0]!.at, text, { found: aside.map(({ image }) => image).join(', ') });
+  if (ignored.length > 0) {
+    const names = list(ignored.map(({ name }) => name));
+    const text = `what ${names} ${ignored.length === 1 ? 'starts is not known: it is' : 'start is not known: they are'} left out`;
+    addNote(problems, ignored[0]!.at, text, { found: ignored.map(({ image }) => image).join(', ') });
   }
   return needed.map(({ name }) => name);
 }

@@ -1,4 +1,7 @@
-/** A folder with a folder for each machine, each with a compose file of its own whose containers are on the network of the host. */
+/**
+ * Reads a deployment laid out as one subfolder per machine, each with its own compose file that uses host
+ * networking.
+ */
 import { basename, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
@@ -12,7 +15,7 @@ import type { ComposeProject } from './project.ts';
 import { usualFile } from './reading/findFiles.ts';
 import type { ComposeNodes, Origin } from './readNodes.ts';
 
-/** What `docker compose up` starts on one machine. */
+/** The compose project and nodes of one machine. */
 export interface Machine {
   readonly project: ComposeProject;
   readonly nodes: ComposeNodes;
@@ -20,19 +23,22 @@ export interface Machine {
 
 type Draft = RedisDraft | SentinelDraft;
 
-/** More than these are a collection, and no cluster. */
+/** With more subfolders than this, the folder is treated as a collection of projects, not as one cluster. */
 const MACHINES_MAX = 12;
 
-/** Whether a compose file may have servers on the network of their machine. */
+/** Whether a compose file mentions both host networking and Redis, Valkey or Sentinel. */
 export function isOnHost(file: string): boolean {
   const opened = readText(file);
   if ('error' in opened) return false;
   return /network_mode:\s*["']?host/.test(opened.text) && /redis|valkey|sentinel/i.test(opened.text);
 }
 
-/** The compose files of folders below that may each be one machine's; none: they are not so many. */
+/**
+ * The compose files in subfolders that may each describe one machine. Empty unless there are 2 to
+ * `MACHINES_MAX` of them.
+ */
 export function machineFiles(folder: string): readonly string[] {
-  const files = foldersIn(folder).flatMap((below) => usualFile(below) ?? []);
+  const files = foldersIn(folder).flatMap((subfolder) => usualFile(subfolder) ?? []);
   const onHost = files.filter(isOnHost);
   return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
 }
@@ -41,76 +47,86 @@ function nodesOf({ nodes: { redis, sentinels } }: Machine): readonly Draft[] {
   return [...redis, ...sentinels];
 }
 
-/** Masters that it watches or follows, but on itself. */
+/**
+ * The masters (`host:port`) that the machine's nodes monitor or replicate from, except loopback addresses.
+ */
 function mastersNamedBy(machine: Machine): readonly string[] {
-  const places = nodesOf(machine).flatMap(({ node }) =>
+  const endpoints = nodesOf(machine).flatMap(({ node }) =>
     node.kind === 'sentinel' ? node.config.masters : (node.config.replicaof ?? []),
   );
-  return places.filter(({ host }) => !isLoopback(host)).map(({ host, port }) => `${host}:${port}`);
+  return endpoints.filter(({ host }) => !isLoopback(host)).map(({ host, port }) => `${host}:${port}`);
 }
 
-/** They belong together where all speak of one master; it alone may speak of nobody. */
-function haveOneMaster(machines: readonly Machine[]): boolean {
-  const named = machines.map(mastersNamedBy);
-  const speaking = named.filter((masters) => masters.length > 0);
-  const [first = []] = speaking;
+/** Whether all machines refer to a common master. One machine, the master's own, may refer to none. */
+function haveCommonMaster(machines: readonly Machine[]): boolean {
+  const mastersByMachine = machines.map(mastersNamedBy);
+  const nonEmpty = mastersByMachine.filter((masters) => masters.length > 0);
+  const [first = []] = nonEmpty;
   return (
-    speaking.length >= named.length - 1 && first.some((each) => speaking.every((all) => all.includes(each)))
+    nonEmpty.length >= mastersByMachine.length - 1 &&
+    first.some((each) => nonEmpty.every((all) => all.includes(each)))
   );
 }
 
 export function areMachines(machines: readonly Machine[]): boolean {
-  const areOnHost = ({ nodes: { origins } }: Machine) =>
+  const isHostNetworked = ({ nodes: { origins } }: Machine) =>
     [...origins.values()].every(({ place }) => place.sharesWith === HOST);
-  // Two servers cannot listen on one port of one machine.
+  // If no port is used twice, all nodes may run on a single machine.
   const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
-  const isOne = new Set(ports).size === ports.length;
-  return machines.length > 1 && !isOne && machines.every(areOnHost) && haveOneMaster(machines);
+  const fitOneMachine = new Set(ports).size === ports.length;
+  return (
+    machines.length > 1 && !fitOneMachine && machines.every(isHostNetworked) && haveCommonMaster(machines)
+  );
 }
 
-/** A name that several machines have is told apart by the folder. */
-function namesIn(machines: readonly Machine[]): (machine: Machine, name: string) => string {
+/** Returns a naming function that prefixes the folder name to node names used on several machines. */
+function uniqueNamer(machines: readonly Machine[]): (machine: Machine, name: string) => string {
   const all = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.name));
   const isShared = (name: string) => all.indexOf(name) !== all.lastIndexOf(name);
   return ({ project }, name) => (isShared(name) ? `${basename(project.folder)}-${name}` : name);
 }
 
-function renamed(draft: Draft, name: string): Draft {
+function withName(draft: Draft, name: string): Draft {
   const { node, places } = draft;
   return { node: { ...node, name }, places } as Draft;
 }
 
 const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
 
-/** Applications are told where the Sentinels are: beside the servers as a rule, and in the order of the folders. */
-function toldBy(machines: readonly Machine[]): readonly Mention[] {
-  const watching = machines.filter(({ nodes }) => nodes.sentinels.length > 0);
-  const [server] = watching[0]?.nodes.redis ?? [];
-  if (server === undefined || watching.some(({ nodes }) => nodes.redis.length === 0)) return [];
+/**
+ * Infers server addresses from the Sentinel list in an application's environment. Assumes that each Sentinel
+ * shares a machine with a server and that the list is in folder order.
+ */
+function mentionsFromEnvironment(machines: readonly Machine[]): readonly Mention[] {
+  const withSentinels = machines.filter(({ nodes }) => nodes.sentinels.length > 0);
+  const [server] = withSentinels[0]?.nodes.redis ?? [];
+  if (server === undefined || withSentinels.some(({ nodes }) => nodes.redis.length === 0)) return [];
   const { port } = server.node.config;
-  const ports = new Set(watching.flatMap(({ nodes }) => nodes.sentinels.map(({ node }) => node.config.port)));
+  const ports = new Set(
+    withSentinels.flatMap(({ nodes }) => nodes.sentinels.map(({ node }) => node.config.port)),
+  );
   for (const { project } of machines) {
     for (const { environment, at } of project.services) {
       for (const value of environment.values()) {
-        const found = [...value.matchAll(ENDPOINT)].filter(([, , at]) => ports.has(Number(at)));
-        if (found.length !== watching.length) continue;
-        return found.map(([line, host]) => ({ host: host!, port, isMaster: false, at, line }));
+        const endpoints = [...value.matchAll(ENDPOINT)].filter(([, , at]) => ports.has(Number(at)));
+        if (endpoints.length !== withSentinels.length) continue;
+        return endpoints.map(([line, host]) => ({ host: host!, port, isMaster: false, at, line }));
       }
     }
   }
   return [];
 }
 
-/** All machines as one deployment; `root`: the folder that theirs are in. */
+/** Merges all machines into one deployment. `root` is the parent of the machine folders. */
 export function joinMachines(root: string, machines: readonly Machine[], hosts: Hosts): Machine {
   const problems = machines.flatMap(({ nodes }) => nodes.problems);
-  const nameOn = namesIn(machines);
-  const mentions = toldBy(machines);
-  const found = machines.flatMap((machine) =>
+  const nameOn = uniqueNamer(machines);
+  const mentions = mentionsFromEnvironment(machines);
+  const unplaced = machines.flatMap((machine) =>
     nodesOf(machine).map((draft): Found => {
       const name = nameOn(machine, draft.node.name);
-      const own = { draft: renamed(draft, name), folder: basename(machine.project.folder) };
-      return draft.node.kind === 'sentinel' ? { ...own, mentions } : own;
+      const entry = { draft: withName(draft, name), folder: basename(machine.project.folder) };
+      return draft.node.kind === 'sentinel' ? { ...entry, mentions } : entry;
     }),
   );
   const origins = machines.flatMap((each) => {
@@ -131,7 +147,7 @@ export function joinMachines(root: string, machines: readonly Machine[], hosts: 
       inactive: machines.flatMap((machine) => machine.project.inactive),
     },
     nodes: {
-      ...draftOf(root, found, hosts, problems),
+      ...draftOf(root, unplaced, hosts, problems),
       origins: new Map(origins),
       failed: machines.flatMap(({ nodes }) => nodes.failed),
     },

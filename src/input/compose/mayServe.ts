@@ -1,4 +1,7 @@
-/** Whether a server may start in a container: others are clients and jobs, which need not be run. */
+/**
+ * Predicts whether a container may start a Redis server or Sentinel, so that clients and jobs need not be
+ * emulated.
+ */
 import type { Call, Container } from '../docker/container.ts';
 import { FileError, readFile } from '../docker/files.ts';
 import type { Image } from '../docker/image.ts';
@@ -7,13 +10,13 @@ import { fileOf, follow } from '../docker/programs.ts';
 import { isMeantAsServer } from './meantServers.ts';
 import type { ComposeService } from './project.ts';
 
-const SERVER =
+const SERVER_MENTION =
   /\b(?:redis|valkey|keydb)-(?:server|sentinel)(?![\w-])|redis[\w-]*\.conf|sentinel[\w-]*\.conf|-cli\b.*\b(?:replicaof|slaveof)\b/i;
 
-/** Of files that are looked through. */
+/** Maximum number of files searched per container. */
 const FILES_MAX = 50;
 
-function textAt({ files }: Container, path: string): string {
+function readTextOrEmpty({ files }: Container, path: string): string {
   try {
     return readFile(files, path).text;
   } catch (error) {
@@ -22,42 +25,48 @@ function textAt({ files }: Container, path: string): string {
   }
 }
 
-/** These texts, those of the files that they name, and so on. */
-function* textsFrom(container: Container, call: Call, first: readonly string[]): Generator<string> {
+/** Yields the given texts, then the contents of the container files they mention, transitively. */
+function* referencedTexts(
+  container: Container,
+  call: Call,
+  initialTexts: readonly string[],
+): Generator<string> {
   const paths = new Set<string>();
-  const texts = [...first];
+  const texts = [...initialTexts];
   for (const text of texts) {
     yield text;
     for (const word of new Set(text.split(/[\s;&|"'`()]+/))) {
       const isPath = /^[\w./-]+$/.test(word);
-      // `sh start.sh` finds it in its folder.
+      // Also try the working directory, where `sh start.sh` finds its script.
       const path = isPath ? (fileOf(container, word, call) ?? fileOf(container, `./${word}`, call)) : null;
       if (path === null || paths.has(path) || paths.size >= FILES_MAX) continue;
       paths.add(path);
-      texts.push(textAt(container, path));
+      texts.push(readTextOrEmpty(container, path));
     }
   }
 }
 
-export function mayServe(described: Container, service: ComposeService, { flavour }: Image): boolean {
-  const image = copiedLayer(described.files.image, described.build);
-  const container: Container = { ...described, files: { ...described.files, image } };
+export function mayServe(original: Container, service: ComposeService, { flavour }: Image): boolean {
+  const image = copiedLayer(original.files.image, original.build);
+  const container: Container = { ...original, files: { ...original.files, image } };
   const step = follow(container, container.call);
   if (step.do === 'serve') return true;
-  // A RUN may write the script, or install the program.
-  const isMade = described.build.length > 0 && (flavour !== 'other' || SERVER.test(described.installed));
+  // A RUN step may create the script or install the program.
+  const mayComeFromBuild =
+    original.build.length > 0 && (flavour !== 'other' || SERVER_MENTION.test(original.installed));
   if (step.do === 'fail') {
-    if (isMade) return true;
+    if (mayComeFromBuild) return true;
     const [program = ''] = container.call.words;
     const path = fileOf(container, program, container.call);
-    const isOurs = () => isMeantAsServer(service) || (path !== null && SERVER.test(textAt(container, path)));
-    return step.failure.why === 'ended' && isOurs();
+    const isRelevant = () =>
+      isMeantAsServer(service) || (path !== null && SERVER_MENTION.test(readTextOrEmpty(container, path)));
+    return step.failure.why === 'ended' && isRelevant();
   }
-  // Images of other servers have an entry point of that name, too.
-  const speaks = (text: string) =>
-    SERVER.test(text) || (flavour === 'official' && text.includes('docker-entrypoint.sh'));
-  for (const text of textsFrom(container, step.call, [step.text, ...step.call.words])) {
-    if (speaks(text)) return true;
+  // Other images also have a docker-entrypoint.sh, so that name counts only in the official image.
+  const mentionsServer = (text: string) =>
+    SERVER_MENTION.test(text) || (flavour === 'official' && text.includes('docker-entrypoint.sh'));
+  for (const text of referencedTexts(container, step.call, [step.text, ...step.call.words])) {
+    if (mentionsServer(text)) return true;
   }
   return false;
 }

@@ -1,13 +1,16 @@
-/** What names tell: whether a service is meant to run a server, or a tool for one. */
+/**
+ * Guesses from service and image names whether a service runs a Redis server, an admin tool or another
+ * product.
+ */
 import { ownWords } from './ownWords.ts';
 import type { ComposeService } from './project.ts';
 
-const SERVER =
+const SERVER_NAME =
   /^(?:\w+-)?(?:redis|valkey|keydb)(?:-?(?:sentinel|server|master|slave|replica|primary|node|ha|cluster|alpine|docker|\d+))*$|sentinel/;
-const TOOL =
+const TOOL_NAME =
   /exporter|commander|insight|browser|admin|proxy|benchmark|dashboard|monitor|manager|operator|backup|ui$|cli$/;
 
-function lastPart(name: string): string {
+function shortNameOf(name: string): string {
   return name
     .split('/')
     .at(-1)!
@@ -15,39 +18,44 @@ function lastPart(name: string): string {
     .toLowerCase();
 }
 
-/** Examples of clients are called after what they use. */
-const CLIENT = /spring|client|laravel|django|app$/;
+/** Matches client examples, which are often named after the server they use. */
+const CLIENT_NAME = /spring|client|laravel|django|app$/;
 
-/** Maven's and Gradle's word for a version that is not out: of an application in Java. */
-const OF_JAVA = /:.*-SNAPSHOT$/;
+/** Matches the Maven and Gradle tag for unreleased versions, which indicates a Java application. */
+const SNAPSHOT_TAG = /:.*-SNAPSHOT$/;
 
-/** Whether a name is that of a server, as far as a name can tell. */
+/** Whether a service or image name suggests a Redis server or Sentinel. */
 export function namesServer(name: string): boolean {
-  const own = lastPart(name);
-  return SERVER.test(own) && !CLIENT.test(own) && !isTool(name) && !OF_JAVA.test(name);
+  const shortName = shortNameOf(name);
+  return (
+    SERVER_NAME.test(shortName) && !CLIENT_NAME.test(shortName) && !isTool(name) && !SNAPSHOT_TAG.test(name)
+  );
 }
 
-/** Whether it is that of a program for whoever looks after servers. */
+/** Whether a service or image name suggests an admin tool, such as an exporter, proxy or UI. */
 export function isTool(name: string): boolean {
-  return TOOL.test(lastPart(name));
+  return TOOL_NAME.test(shortNameOf(name));
 }
 
-/** A service with a build that cannot be read is of interest if it is meant to be a server. */
+/**
+ * Whether the names or command of a service suggest a server. Decides whether problems such as an unreadable
+ * build are reported.
+ */
 export function isMeantAsServer(service: ComposeService): boolean {
-  const words = ownWords(service).join(' ');
+  const commandLine = ownWords(service).join(' ');
   const names = [service.name, service.image, service.build?.context ?? ''];
-  return names.some(namesServer) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(words);
+  return names.some(namesServer) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
 }
 
-/** Servers that speak Redis' protocol and follow rules of their own, by their images. */
-const RELATIVES: readonly (readonly [image: RegExp, name: string])[] = [
+/** Image patterns of Redis-compatible servers whose behaviour differs from Redis. */
+const COMPATIBLE_SERVERS: readonly (readonly [image: RegExp, name: string])[] = [
   [/keydb/i, 'KeyDB'],
   [/dragonfly/i, 'Dragonfly'],
   [/garnet/i, 'Garnet'],
   [/\bpika/i, 'Pika'],
 ];
 
-/** What such an image runs; undefined: none of them. */
+/** The Redis-compatible product that an image runs, such as KeyDB. Undefined for any other image. */
 export function relativeIn(image: string): string | undefined {
-  return RELATIVES.find(([pattern]) => pattern.test(image))?.[1];
+  return COMPATIBLE_SERVERS.find(([pattern]) => pattern.test(image))?.[1];
 }

@@ -1,4 +1,7 @@
-/** Files and folders that a configuration names, and without which a server ends at once. */
+/**
+ * Checks the paths in a configuration (`dir`, `logfile`, Sentinel scripts). A server exits at startup if one
+ * is unusable.
+ */
 import { posix } from 'node:path';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
@@ -7,38 +10,47 @@ import type { StartedServer } from '../docker/container.ts';
 import { checkWrite, entryOf, FileError, type FileErrorCode, mountOf, realPath } from '../docker/files.ts';
 import { type Image, installedIn } from '../docker/image.ts';
 
-/** As the C library says it. */
-const REASONS: Readonly<Partial<Record<FileErrorCode, string>>> = {
+/** Error texts as printed by the C library's `strerror`. */
+const ERROR_TEXTS: Readonly<Partial<Record<FileErrorCode, string>>> = {
   ENOENT: 'No such file or directory',
   ENOTDIR: 'Not a directory',
   EISDIR: 'Is a directory',
   EROFS: 'Read-only file system',
 };
 
-/** Where everybody may write, or the user of the server. */
-const OPEN = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)/;
+/** Folders that are writable by all users or by the server's user. */
+const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)/;
 
-/** The official images give /data alone to the user that their servers run as. */
-function isDenied({ files, isRoot, owned = '/data' }: StartedServer, image: Image, path: string): boolean {
+/**
+ * Whether the server's user lacks write permission for `path`. In the official images that user owns only
+ * /data.
+ */
+function isWriteDenied(
+  { files, isRoot, owned = '/data' }: StartedServer,
+  image: Image,
+  path: string,
+): boolean {
   const mount = mountOf(files, path);
-  const isOwn =
-    posix.dirname(path).startsWith(owned) || OPEN.test(path) || files.written.has(posix.dirname(path));
-  const isRoots = mount === undefined || mount.isRoots === true;
-  return !isRoot && !isOwn && isRoots && !/\bch(?:own|mod)\b/.test(installedIn(image));
+  const isWritable =
+    posix.dirname(path).startsWith(owned) ||
+    WRITABLE_PATH.test(path) ||
+    files.written.has(posix.dirname(path));
+  const isRootOwned = mount === undefined || mount.isRoots === true;
+  return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(installedIn(image));
 }
 
-/** Why no log can be written there; null: it can. */
-function logProblem(server: StartedServer, image: Image, path: string): string | null {
+/** The reason why the log file cannot be opened at `path`. Null if it can. */
+function logFileError(server: StartedServer, image: Image, path: string): string | null {
   try {
     checkWrite(server.files, path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return REASONS[error.code] ?? error.message;
+    return ERROR_TEXTS[error.code] ?? error.message;
   }
-  return isDenied(server, image, realPath(server.files, path)) ? 'Permission denied' : null;
+  return isWriteDenied(server, image, realPath(server.files, path)) ? 'Permission denied' : null;
 }
 
-/** Whether Linux runs a file of the container as a program. */
+/** Whether a file in the container exists and is executable. */
 export function canRun({ files }: StartedServer, image: Image, path: string): boolean {
   const entry = entryOf(files, path);
   if (entry?.kind !== 'file') return false;
@@ -46,21 +58,21 @@ export function canRun({ files }: StartedServer, image: Image, path: string): bo
   return isUntouched ? isExecutable(entry.origin!) : entry.executable;
 }
 
-const SCRIPTS: Readonly<Record<string, string>> = {
+const SCRIPT_ERRORS: Readonly<Record<string, string>> = {
   'notification-script': 'Notification script seems non existing or non executable',
   'client-reconfig-script': 'Client reconfiguration script seems non existing or non executable',
 };
 
-function refuse({ at, text }: ConfLine, reason: string, hint: string, problems: Problems): void {
-  const who = text.toLowerCase().startsWith('sentinel') ? 'Sentinel' : 'Redis';
-  addError(problems, at, `${who} refuses the line: '${reason}'`, {
+function reportRejectedLine({ at, text }: ConfLine, reason: string, hint: string, problems: Problems): void {
+  const program = text.toLowerCase().startsWith('sentinel') ? 'Sentinel' : 'Redis';
+  addError(problems, at, `${program} refuses the line: '${reason}'`, {
     found: text,
     hint,
     rule: 'bad-directive',
   });
 }
 
-/** What packages put into images of others is not known. */
+/** Reports directives whose path is unusable. Skips unrecognised images, whose files are unknown. */
 export function reportNamedFiles(
   lines: readonly ConfLine[],
   server: StartedServer,
@@ -69,38 +81,38 @@ export function reportNamedFiles(
 ): void {
   if (image.flavour === 'other') return;
   let { folder } = server;
-  const valuesOf = (name: string) =>
+  const linesFor = (name: string) =>
     lines.filter(({ words }) => words[0]!.text.toLowerCase() === name && words.length === 2);
-  for (const line of valuesOf('dir')) {
+  for (const line of linesFor('dir')) {
     const path = posix.resolve(folder, line.words[1]!.text);
     const kind = entryOf(server.files, path)?.kind;
     if (kind === 'folder') folder = path;
     else
-      refuse(
+      reportRejectedLine(
         line,
-        REASONS[kind === undefined ? 'ENOENT' : 'ENOTDIR']!,
+        ERROR_TEXTS[kind === undefined ? 'ENOENT' : 'ENOTDIR']!,
         `mount a folder at ${path}, or write /data`,
         problems,
       );
   }
-  const log = valuesOf('logfile').at(-1);
+  const log = linesFor('logfile').at(-1);
   if (log !== undefined && log.words[1]!.text !== '') {
     const path = posix.resolve(folder, log.words[1]!.text);
-    const reason = logProblem(server, image, path);
+    const reason = logFileError(server, image, path);
     const hint = 'remove the line: without it docker logs has them; or name a file in /data';
-    if (reason !== null) refuse(log, `Can't open the log file: ${reason}`, hint, problems);
+    if (reason !== null) reportRejectedLine(log, `Can't open the log file: ${reason}`, hint, problems);
   }
   for (const line of lines) {
     const [first, directive, , path] = line.words.map(({ text }) => text);
-    const reason = SCRIPTS[directive?.toLowerCase() ?? ''];
+    const reason = SCRIPT_ERRORS[directive?.toLowerCase() ?? ''];
     if (first?.toLowerCase() !== 'sentinel' || reason === undefined || path === undefined) continue;
     const full = posix.resolve(folder, path);
     if (canRun(server, image, full)) continue;
-    const isThere = entryOf(server.files, full)?.kind === 'file';
-    refuse(
+    const exists = entryOf(server.files, full)?.kind === 'file';
+    reportRejectedLine(
       line,
       reason,
-      isThere ? 'chmod +x that file' : `mount the script at ${full}, or remove the line`,
+      exists ? 'chmod +x that file' : `mount the script at ${full}, or remove the line`,
       problems,
     );
   }

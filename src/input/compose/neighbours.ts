@@ -1,14 +1,18 @@
-/** Compose files of the same repository that may run what a project lacks: its servers, or its sentinels. */
+/**
+ * Finds other compose files in the same repository that may supply the Redis servers or Sentinels missing
+ * from a project.
+ */
 import { basename, dirname, join, resolve } from 'node:path';
 import { listFolder, pathKind } from '../../util/parsing/source.ts';
 import { composeFilesIn } from './reading/findFiles.ts';
 
-/** Files are read until one fits. */
+/** Maximum number of candidates; callers load each one until one fits. */
 const FILES_MAX = 8;
-/** Folders that are parts of one thing. */
-const PART =
+/** Folder names that suggest one component of a deployment, such as `redis` or `sentinel`. */
+const COMPONENT_FOLDER =
   /^(?:redis|valkey|(?:redis[-_]?|valkey[-_]?)?(?:sentinels?|servers?|nodes?|masters?|slaves?|replicas?|master[-_]slave))$/i;
-const TOP = /^(?:\.git|\.gitignore|readme.*|license.*|makefile|(?:docker-)?compose.*\.ya?ml)$/i;
+const REPOSITORY_ROOT_FILE =
+  /^(?:\.git|\.gitignore|readme.*|license.*|makefile|(?:docker-)?compose.*\.ya?ml)$/i;
 
 export function foldersIn(folder: string): readonly string[] {
   return listFolder(folder)
@@ -17,21 +21,22 @@ export function foldersIn(folder: string): readonly string[] {
     .filter((path) => pathKind(path) === 'folder');
 }
 
-/** The folder above, if it is of the same repository as far as one can see. */
-function above(folder: string): readonly string[] {
+/** The parent and sibling folders that appear to belong to the same repository or deployment. */
+function parentAndSiblings(folder: string): readonly string[] {
   const parent = join(folder, '..');
   if (pathKind(join(folder, '.git')) !== 'missing') return [];
-  if (listFolder(parent).some((name) => TOP.test(name))) return [parent, ...foldersIn(parent)];
-  return PART.test(basename(resolve(folder)))
-    ? foldersIn(parent).filter((path) => PART.test(basename(path)))
+  if (listFolder(parent).some((name) => REPOSITORY_ROOT_FILE.test(name)))
+    return [parent, ...foldersIn(parent)];
+  return COMPONENT_FOLDER.test(basename(resolve(folder)))
+    ? foldersIn(parent).filter((path) => COMPONENT_FOLDER.test(basename(path)))
     : [];
 }
 
-/** `file`: the one that lacks something; those in its own folder come first. */
+/** The compose files near `file`, starting with those in its own folder. */
 export function neighboursOf(file: string): readonly string[] {
   const folder = dirname(file);
   const folders = new Map(
-    [folder, ...foldersIn(folder), ...above(folder)].map((path) => [resolve(path), path]),
+    [folder, ...foldersIn(folder), ...parentAndSiblings(folder)].map((path) => [resolve(path), path]),
   );
   return [...folders.values()]
     .flatMap(composeFilesIn)

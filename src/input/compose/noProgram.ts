@@ -1,30 +1,36 @@
-/** Commands that name a server which the image does not have: its container ends at once. */
+/**
+ * Reports a command that names a server binary missing from the image, which makes the container exit
+ * immediately.
+ */
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import type { Image } from '../docker/image.ts';
 import type { ComposeService } from './project.ts';
 
-/** No other program of the image is called so. */
-const SERVER = /^(?:(?:redis|valkey)[\w-]*|[\w-]+-(?:server|sentinel))$/i;
-const KNOWN =
+/**
+ * Matches names that look like a server binary. The official image has no such programs except
+ * `KNOWN_PROGRAM`.
+ */
+const SERVER_LIKE_PROGRAM = /^(?:(?:redis|valkey)[\w-]*|[\w-]+-(?:server|sentinel))$/i;
+const KNOWN_PROGRAM =
   /^(?:redis|valkey)-(?:server|sentinel|cli|benchmark|check-aof|check-rdb)$|^redis-stack(?:-server)?$/;
 
-/** `words`: of the entry point, and of the command. */
+/** Returns true if an error was reported. `args` is the entry point followed by the command. */
 export function reportNoProgram(
-  { name, image: called, command, entrypoint, at }: ComposeService,
+  { name, image: imageName, command, entrypoint, at }: ComposeService,
   { flavour, server, steps }: Image,
-  words: readonly string[],
+  args: readonly string[],
   problems: Problems,
 ): boolean {
   if (flavour !== 'official' || steps.length > 0) return false;
-  const own = words[0] === 'docker-entrypoint.sh' ? words.slice(1) : words;
-  const [program = ''] = own;
-  if (!SERVER.test(program) || KNOWN.test(program)) return false;
-  const meant = `${server?.product ?? 'redis'}-${/sentin/i.test(program) ? 'sentinel' : 'server'}`;
-  const text = `${name} ends at once: the image ${called} has no program ${program}`;
+  const commandArgs = args[0] === 'docker-entrypoint.sh' ? args.slice(1) : args;
+  const [program = ''] = commandArgs;
+  if (!SERVER_LIKE_PROGRAM.test(program) || KNOWN_PROGRAM.test(program)) return false;
+  const suggested = `${server?.product ?? 'redis'}-${/sentin/i.test(program) ? 'sentinel' : 'server'}`;
+  const text = `${name} ends at once: the image ${imageName} has no program ${program}`;
   addError(problems, (command ?? entrypoint)?.at ?? at, text, {
-    found: own.join(' '),
+    found: commandArgs.join(' '),
     expected: 'a program of the image',
-    hint: `write ${meant}`,
+    hint: `write ${suggested}`,
   });
   return true;
 }

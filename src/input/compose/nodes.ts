@@ -1,4 +1,7 @@
-/** Servers that started in containers → the nodes of a deployment, with the lines that configured them. */
+/**
+ * Converts a server started in a container into a deployment node, keeping the configuration lines it came
+ * from.
+ */
 import { posix } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
@@ -21,25 +24,28 @@ import { reportNamedFiles } from './namedFiles.ts';
 import type { ComposeService } from './project.ts';
 import { reportRelative } from './relatives.ts';
 
-/** A server with all that is known of where it runs. */
+/** A started server with its service, image and source positions. */
 export interface Source {
   readonly service: ComposeService;
   readonly image: Image;
   readonly server: StartedServer;
-  readonly around: Surroundings;
+  readonly positions: Surroundings;
 }
 
-/** A node before it has its name: that of its container, and its port where there are several in it. */
+/**
+ * A node that has no name yet. It is later named after its container, plus its port if the container runs
+ * several servers.
+ */
 export type Unnamed = {
   readonly port: number;
-  /** The address that it gives to others; null: its own. */
+  /** The announced address. Null if none is configured. */
   readonly announced: string | null;
 } & (
   | { readonly kind: 'redis'; readonly named: (name: string) => RedisDraft }
   | { readonly kind: 'sentinel'; readonly named: (name: string) => SentinelDraft }
 );
 
-interface Read {
+interface NodeInput {
   readonly lines: readonly ConfLine[];
   readonly configFile: FileMount;
   readonly server?: ServerVersion;
@@ -47,15 +53,15 @@ interface Read {
   readonly stopGraceMs: number;
 }
 
-/** The lines of its file, then those of its command line (R-CONF-5). */
-function linesOf({ server, around }: Source, call: ServerCall, problems: Problems): readonly ConfLine[] {
-  const view = viewOf(server, around);
+/** The lines of the configuration file, followed by the command-line options (R-CONF-5). */
+function linesOf({ server, positions }: Source, call: ServerCall, problems: Problems): readonly ConfLine[] {
+  const view = viewOf(server, positions);
   const options = expandIncludes(call.options, view, problems);
   if (call.configPath === null) return options;
-  return [...readLines(call.configPath, around.commandAt, view, problems), ...options];
+  return [...readLines(call.configPath, positions.commandAt, view, problems), ...options];
 }
 
-function redisOf({ image }: Source, { lines, ...rest }: Read, problems: Problems): Unnamed {
+function redisOf({ image }: Source, { lines, ...rest }: NodeInput, problems: Problems): Unnamed {
   const config = defaultRedisConfig();
   // The official images are built with protected mode off.
   config.protectedMode = image.flavour !== 'official';
@@ -68,28 +74,31 @@ function redisOf({ image }: Source, { lines, ...rest }: Read, problems: Problems
   };
 }
 
-/** Redis starts so, with a password that nobody meant. */
-function reportTakenOption({ options }: ServerCall, problems: Problems): void {
-  const taken = options.find(({ words }) => words.length === 2 && words[1]!.text.startsWith('--'));
-  if (taken === undefined) return;
-  const [name, value] = taken.words.map(({ text }) => text);
-  addError(problems, taken.at, `--${name} has no value, so that Redis takes ${value} for it`, {
+/**
+ * Reports an option that has no value and so consumes the next option. Redis still starts, for example with
+ * an unintended password.
+ */
+function reportOptionWithoutValue({ options }: ServerCall, problems: Problems): void {
+  const option = options.find(({ words }) => words.length === 2 && words[1]!.text.startsWith('--'));
+  if (option === undefined) return;
+  const [name, value] = option.words.map(({ text }) => text);
+  addError(problems, option.at, `--${name} has no value, so that Redis takes ${value} for it`, {
     found: `--${name} ${value}`,
     expected: `a value for --${name}`,
   });
 }
 
-/** S-PERSIST-8: a sentinel needs a file. */
-function reportNoFile({ server, around }: Source, problems: Problems): void {
+/** S-PERSIST-8: a Sentinel needs a configuration file. */
+function reportNoFile({ server, positions }: Source, problems: Problems): void {
   const text = 'Sentinel needs config file on disk to save state. Exiting...';
-  addError(problems, around.commandAt, `Sentinel does not start: '${text}'`, {
+  addError(problems, positions.commandAt, `Sentinel does not start: '${text}'`, {
     found: server.words.join(' '),
     expected: 'redis-sentinel <file>',
     hint: 'name a mounted configuration file in the command',
   });
 }
 
-function sentinelOf({ lines, ...rest }: Read, problems: Problems): Unnamed {
+function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): Unnamed {
   const { config, places } = readSentinelLines(lines, problems, rest.server);
   return {
     kind: 'sentinel',
@@ -99,13 +108,19 @@ function sentinelOf({ lines, ...rest }: Read, problems: Problems): Unnamed {
   };
 }
 
-/** How this version can rewrite a file that is mounted so. */
-function rewritable(mount: FileMount, server: ServerVersion | null): FileMount {
+/**
+ * The effective mount kind: a server version that rewrites its file in place can write to a file that cannot
+ * be replaced.
+ */
+function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMount {
   const isInPlace = server !== null && !replacesItsFile(server);
   return mount === 'not-replaceable' && isInPlace ? 'writable' : mount;
 }
 
-/** A file that is in an image of somebody, as far as one can tell: nothing is mounted there. */
+/**
+ * Whether the configuration file appears to be part of a third-party image: the path is neither known nor
+ * mounted.
+ */
 function isInImage({ image, server }: Source, { configPath }: ServerCall): boolean {
   if (image.flavour !== 'other' || image.steps.length > 0 || configPath === null) return false;
   const path = posix.resolve(server.folder, configPath);
@@ -114,10 +129,10 @@ function isInImage({ image, server }: Source, { configPath }: ServerCall): boole
   );
 }
 
-function reportUnknownFile({ service, image, around }: Source, path: string, problems: Problems): void {
+function reportUnknownFile({ service, image, positions }: Source, path: string, problems: Problems): void {
   addError(
     problems,
-    around.commandAt,
+    positions.commandAt,
     `what ${path} says is not known here: it is in the image of ${service.name}`,
     {
       found: image.name,
@@ -128,29 +143,32 @@ function reportUnknownFile({ service, image, around }: Source, path: string, pro
   );
 }
 
-/** Null: it does not start, and `problems` say why. */
+/**
+ * Reads the node of a started server. Null if it cannot start or be simulated; the reason is added to
+ * `problems`.
+ */
 export function nodeOf(source: Source, problems: Problems): Unnamed | null {
-  const { service, server, around } = source;
-  const call = readServerCall(server.words, around.commandAt, source.image.server ?? undefined);
-  reportTakenOption(call, problems);
+  const { service, server, positions } = source;
+  const call = readServerCall(server.words, positions.commandAt, source.image.server ?? undefined);
+  reportOptionWithoutValue(call, problems);
   if (call.kind === 'sentinel' && call.configPath === null) {
     reportNoFile(source, problems);
     return null;
   }
-  const relative = relativeIn(source.image.name);
-  if (relative !== undefined) {
-    reportRelative(service, relative, problems);
+  const product = relativeIn(source.image.name);
+  if (product !== undefined) {
+    reportRelative(service, product, problems);
     return null;
   }
   const isUnknown = isInImage(source, call);
   if (isUnknown) reportUnknownFile(source, call.configPath!, problems);
-  const read: Read = {
+  const input: NodeInput = {
     lines: linesOf(source, isUnknown ? { ...call, configPath: null } : call, problems),
-    configFile: rewritable(mountKind(server, call.configPath), source.image.server),
+    configFile: effectiveMount(mountKind(server, call.configPath), source.image.server),
     ...(source.image.server === null ? {} : { server: source.image.server }),
     at: service.at,
     stopGraceMs: service.stopGraceMs,
   };
-  reportNamedFiles(read.lines, server, source.image, problems);
-  return call.kind === 'redis' ? redisOf(source, read, problems) : sentinelOf(read, problems);
+  reportNamedFiles(input.lines, server, source.image, problems);
+  return call.kind === 'redis' ? redisOf(source, input, problems) : sentinelOf(input, problems);
 }

@@ -1,4 +1,6 @@
-/** What a service itself says that its containers call: its entry point, then its command. */
+/**
+ * The `entrypoint` arguments of a service followed by its `command` arguments, without the image's defaults.
+ */
 import type { ComposeService } from './project.ts';
 
 export function ownWords({

@@ -1,4 +1,4 @@
-/** Where Docker puts the containers of a project: their names, networks and addresses. */
+/** Expands compose services into containers and assigns names, networks and addresses as Docker does. */
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './project.ts';
@@ -7,46 +7,46 @@ import { toAddress, toNumber } from './reading/subnets.ts';
 /** One container of a service. */
 export interface Place {
   readonly service: ComposeService;
-  /** `sentinel`, or `sentinel-2` where the service has several containers. */
+  /** The service name (`sentinel`), numbered if the service has several containers (`sentinel-2`). */
   readonly name: string;
   readonly hostname: string;
-  /** All names that lead to it from its networks. */
+  /** All hostnames that resolve to this container on its networks. */
   readonly names: readonly string[];
-  /** Network → its address there; empty on the host's network. */
+  /** The container's address by network name. Empty with host networking. */
   readonly addresses: ReadonlyMap<string, Address>;
-  /** The container whose network it uses, or `host`; null: one of its own. */
+  /** The container whose network stack this one shares, or `host`. Null if it has its own. */
   readonly sharesWith: string | null;
-  /** Where each machine has a compose file of its own. */
+  /** The machine's folder name. Set only if each machine has its own compose file. */
   readonly machine?: string;
 }
 
 export interface Address {
   readonly address: string;
-  /** False where Docker starts containers side by side, so that either may get it. */
+  /** False if the address depends on the order of containers that start concurrently. */
   readonly isCertain: boolean;
   readonly isFixed: boolean;
 }
 
 export const HOST = 'host';
 
-/** Docker's own networks come after 172.17.0.0/16, which is the default bridge. */
+/** Second octet of the first subnet that Docker assigns; 172.17.0.0/16 is the default bridge. */
 const FIRST_SUBNET = 18;
 
-/** Services in the order in which Docker starts them; those in one group start side by side. */
+/** Groups services in Docker's start order. Services in one group start concurrently. */
 function startOrder(services: readonly ComposeService[]): readonly (readonly ComposeService[])[] {
   const groups: ComposeService[][] = [];
-  let left = [...services];
-  while (left.length > 0) {
-    const waiting = new Set(left.map(({ name }) => name));
-    const next = left.filter(({ dependsOn }) => !dependsOn.some((name) => waiting.has(name)));
-    groups.push(next.length > 0 ? next : left);
-    left = next.length > 0 ? left.filter((service) => !next.includes(service)) : [];
+  let remaining = [...services];
+  while (remaining.length > 0) {
+    const waiting = new Set(remaining.map(({ name }) => name));
+    const next = remaining.filter(({ dependsOn }) => !dependsOn.some((name) => waiting.has(name)));
+    groups.push(next.length > 0 ? next : remaining);
+    remaining = next.length > 0 ? remaining.filter((service) => !next.includes(service)) : [];
   }
   return groups;
 }
 
-/** The addresses of one network, in the order in which they are given away. */
-function addressesOn(
+/** Assigns the addresses of one network in start order, keyed by container name. */
+function assignAddresses(
   network: ComposeNetwork,
   subnet: string,
   groups: readonly (readonly ComposeService[])[],
@@ -81,7 +81,7 @@ function containerNames({ name, count }: ComposeService): readonly string[] {
   return count === 1 ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
 }
 
-/** As Docker shortens the id of a container. */
+/** A deterministic container id with 12 hex digits, like Docker's short ids. */
 function shortId(project: string, name: string): string {
   return sha256(`${project}/${name}`).slice(0, 12);
 }
@@ -95,44 +95,50 @@ function sharedNetwork({ networkMode }: ComposeService, services: readonly Compo
     : null;
 }
 
-/** The first network of a machine is 172.18.0.0/16, the next 172.19.0.0/16; of a swarm, 10.0.1.0/24 and 10.0.2.0/24. */
+/**
+ * The subnet of each network. Defaults are 172.18.0.0/16, 172.19.0.0/16 and so on; for overlay networks
+ * 10.0.1.0/24, 10.0.2.0/24 and so on.
+ */
 export function subnetsOf({ networks }: ComposeProject): ReadonlyMap<string, string> {
   let next = FIRST_SUBNET;
-  let nextOfSwarm = 1;
-  const picked = (isOverlay: boolean) => (isOverlay ? `10.0.${nextOfSwarm++}.0/24` : `172.${next++}.0.0/16`);
+  let nextOverlay = 1;
+  const nextSubnet = (isOverlay: boolean) =>
+    isOverlay ? `10.0.${nextOverlay++}.0/24` : `172.${next++}.0.0/16`;
   return new Map(
-    [...networks.values()].map(({ name, subnet, isOverlay }) => [name, subnet ?? picked(isOverlay)] as const),
+    [...networks.values()].map(
+      ({ name, subnet, isOverlay }) => [name, subnet ?? nextSubnet(isOverlay)] as const,
+    ),
   );
 }
 
-/** What a swarm calls a service beside its own name: that of the stack comes before it. */
+/** The additional hostnames of a swarm service: `tasks.<service>` and `<stack>_<service>`. */
 function namesInSwarm({ name, yaml }: ComposeService, stacks: readonly string[]): readonly string[] {
   return child(yaml, 'deploy') === undefined
     ? []
     : [`tasks.${name}`, ...stacks.map((stack) => `${stack}_${name}`)];
 }
 
-/** All containers of the project, in the order of the file; `stacks`: the names that it has on a swarm. */
+/** Lists all containers of the project in file order. `stacks` holds the project's swarm stack names. */
 export function placeContainers(project: ComposeProject, stacks: readonly string[] = []): readonly Place[] {
   const { services, networks } = project;
   const groups = startOrder(services);
   const subnets = subnetsOf(project);
   const onHost = (name: string) => networks.get(name)?.isHost === true;
-  const given = new Map(
+  const addressesByNetwork = new Map(
     [...networks.values()].map((network) => [
       network.name,
-      addressesOn(network, subnets.get(network.name)!, groups),
+      assignAddresses(network, subnets.get(network.name)!, groups),
     ]),
   );
   return services.flatMap((service) =>
     containerNames(service).map((name, index): Place => {
       const id = shortId(project.name, name);
       const attached = service.networks.filter(({ network }) => !onHost(network));
-      const own = service.containerName ?? `${project.name}-${service.name}-${index + 1}`;
+      const dockerName = service.containerName ?? `${project.name}-${service.name}-${index + 1}`;
       const aliases = attached.flatMap((each) => each.aliases);
       const inSwarm = namesInSwarm(service, stacks);
-      const names = [service.name, own, id, service.hostname, ...aliases, ...inSwarm];
-      const withNetwork = attached.map(({ network }) => `${own}.${network}`);
+      const names = [service.name, dockerName, id, service.hostname, ...aliases, ...inSwarm];
+      const withNetwork = attached.map(({ network }) => `${dockerName}.${network}`);
       const sharesWith =
         sharedNetwork(service, services) ??
         (service.networks.some(({ network }) => onHost(network)) ? HOST : null);
@@ -145,7 +151,7 @@ export function placeContainers(project: ComposeProject, stacks: readonly string
           sharesWith !== null || service.networkMode === 'none'
             ? []
             : attached.flatMap(({ network }) => {
-                const address = given.get(network)?.get(name);
+                const address = addressesByNetwork.get(network)?.get(name);
                 return address === undefined ? [] : [[network, address] as const];
               }),
         ),
@@ -155,17 +161,20 @@ export function placeContainers(project: ComposeProject, stacks: readonly string
   );
 }
 
-/** What a container finds under a name: the addresses of others on a network of both. */
-export function hostsOf(place: Place, places: readonly Place[]): ReadonlyMap<string, readonly string[]> {
+/** The DNS view of a container: maps each hostname to the addresses of the containers on a shared network. */
+export function hostsOf(
+  instance: Place,
+  instances: readonly Place[],
+): ReadonlyMap<string, readonly string[]> {
   const hosts = new Map<string, readonly string[]>();
-  for (const other of places) {
-    const network = [...other.addresses.keys()].find((name) => place.addresses.has(name));
+  for (const other of instances) {
+    const network = [...other.addresses.keys()].find((name) => instance.addresses.has(name));
     if (network === undefined) continue;
     for (const name of other.names) {
       hosts.set(name, [...(hosts.get(name) ?? []), other.addresses.get(network)!.address]);
     }
   }
-  for (const [name, service] of place.service.links) {
+  for (const [name, service] of instance.service.links) {
     const addresses = hosts.get(service);
     if (addresses !== undefined) hosts.set(name, addresses);
   }

@@ -1,44 +1,47 @@
-/** A compose project as Docker Compose would create it: all files merged, variables replaced, services counted. */
+/**
+ * Types of a compose project as Docker Compose would create it: files merged, variables substituted,
+ * container counts resolved.
+ */
 
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { YamlMapping, YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Build } from '../docker/buildConfig.ts';
 import type { Mount } from '../docker/files.ts';
 
-/** `command:` or `entrypoint:`. */
+/** The arguments of `command:` or `entrypoint:`. */
 export interface Words {
   readonly words: readonly string[];
   readonly at: Position;
-  /** Written as folded text (`>`), whose lines are joined with blanks. */
+  /** True if written as folded YAML text (`>`), which joins lines with spaces. */
   readonly folded: boolean;
 }
 
-/** A network that a service is on. */
+/** A service's connection to a network. */
 export interface Attachment {
   readonly network: string;
   readonly aliases: readonly string[];
   readonly address: string | null;
 }
 
-/** `"127.0.0.1:30692:6379"`: what reaches the host there is passed on. */
+/** A port mapping from the host to a container, such as `"127.0.0.1:30692:6379"`. */
 export interface PublishedPort {
-  /** Null: all addresses of the host. */
+  /** The host address. Null if the port is published on all addresses. */
   readonly address: string | null;
-  /** Null: any free one. */
+  /** The host port. Null if Docker picks a free one. */
   readonly published: number | null;
   readonly target: number;
-  /** Docker takes the first free port of a range. */
+  /** True if `published` starts a range from which Docker takes the first free port. */
   readonly isOneOfRange?: boolean;
 }
 
-/** Who starts a container again when it ends by itself. */
+/** Whether and how often Docker restarts a container that exits. */
 export interface RestartPolicy {
   readonly name: 'no' | 'always' | 'unless-stopped' | 'on-failure';
-  /** Of on-failure; 0: as often as it takes. */
+  /** Maximum restarts for `on-failure`; 0 means unlimited. */
   readonly retriesMax: number;
 }
 
-/** What a README or a script says: `docker compose up --scale sentinel=3`. */
+/** A container count found in a README or script, such as `docker compose up --scale sentinel=3`. */
 export interface Scale {
   readonly count: number;
   readonly at: Position;
@@ -47,17 +50,19 @@ export interface Scale {
 export interface ComposeService {
   readonly name: string;
   readonly at: Position;
-  /** All of it as it is written, with variables replaced and in the long forms. */
+  /** The complete service definition, with variables substituted and in long syntax. */
   readonly yaml: YamlMapping;
-  /** Empty when there is only `build`. */
+  /** Empty if the service has only `build`. */
   readonly image: string;
   readonly build: Build | null;
-  /** Null: what the image says. An empty list of words is an answer too. */
+  /** Null if the image's default applies. An empty argument list overrides the default. */
   readonly entrypoint: Words | null;
   readonly command: Words | null;
-  /** `env_file`, then `environment`. */
+  /** Variables from `env_file`, overridden by `environment`. */
   readonly environment: ReadonlyMap<string, string>;
-  /** Names in `environment` without a value. */
+  /**
+   * Variables without a value that are used in the command, entry point, `environment` or build arguments.
+   */
   readonly unset: readonly string[];
   /** Volumes, configs and secrets. */
   readonly mounts: readonly Mount[];
@@ -65,43 +70,42 @@ export interface ComposeService {
   readonly user: string | null;
   readonly containerName: string | null;
   readonly hostname: string | null;
-  /** Named volumes: where they are mounted → their names. Services that mount the same share what is in it. */
+  /** Maps a mount path to the name of its volume. Services that mount the same volume share its contents. */
   readonly volumes: ReadonlyMap<string, string>;
-  /** `host`, `none`, `bridge`, `service:name`, `container:name`; null: networks of its own. */
+  /** `host`, `none`, `bridge`, `service:name` or `container:name`. Null if `network_mode` is not set. */
   readonly networkMode: string | null;
   readonly networks: readonly Attachment[];
-  /** `extra_hosts` and `links`: name → address, or the service that a link leads to. */
+  /** Maps a hostname to an address. `links` maps a hostname to a service. */
   readonly extraHosts: ReadonlyMap<string, string>;
   readonly links: ReadonlyMap<string, string>;
   readonly ports: readonly PublishedPort[];
   readonly dependsOn: readonly string[];
-  /** How many containers: `scale`, `deploy.replicas`, or what stands beside the files. */
+  /** Number of containers, from `scale`, `deploy.replicas` or a `--scale` option in a README or script. */
   readonly count: number;
-  /** Undefined: nothing beside the files says how many. */
+  /** The `--scale` option found in a README or script. Undefined if none applies. */
   readonly scale?: Scale;
   readonly stopGraceMs: number;
   readonly restart: RestartPolicy;
-  /** It starts only when one of them is asked for; none: always. */
+  /** The service starts only if one of these profiles is active. Empty if it always starts. */
   readonly profiles: readonly string[];
-  /** What is wrong with this service alone: of interest where it runs Redis. */
+  /** Diagnostics for this service only; they are reported if it runs Redis. */
   readonly problems: readonly Diagnostic[];
 }
 
-/** A network of the project. */
 export interface ComposeNetwork {
   readonly name: string;
-  /** `10.9.3.0/24`; null: Docker picks one. */
+  /** In CIDR notation, such as `10.9.3.0/24`. Null if Docker picks the subnet. */
   readonly subnet: string | null;
   readonly gateway: string | null;
-  /** The part of the subnet that addresses are given from; null: all of it. */
+  /** `ip_range`: the part of the subnet from which addresses are assigned. Null for the whole subnet. */
   readonly range: string | null;
-  /** Made outside of the project, so that others can be on it. */
+  /** True if created outside the project, so other containers may be attached. */
   readonly isExternal: boolean;
-  /** `driver: host` or an external network called `host`. */
+  /** True for `driver: host` or an external network named `host`. */
   readonly isHost: boolean;
-  /** `macvlan`, `ipvlan`: machines have addresses of its subnet, too. */
-  readonly isOfMachines: boolean;
-  /** Of a swarm, which numbers such networks in another way. */
+  /** True for `macvlan` and `ipvlan`, whose subnet is shared with physical machines. */
+  readonly isPhysical: boolean;
+  /** True for a swarm overlay network, which gets its default subnet from a different range. */
   readonly isOverlay: boolean;
 }
 
@@ -109,18 +113,20 @@ export interface ComposeProject {
   readonly name: string;
   /** The first compose file. */
   readonly file: string;
-  /** All of them, and those with variables. */
+  /** All compose files and env files of the project. */
   readonly files: readonly string[];
   readonly folder: string;
-  /** Those that `docker compose up` starts, in the order of the files. */
+  /** The services that `docker compose up` starts, in file order. */
   readonly services: readonly ComposeService[];
-  /** Those whose profiles nobody asked for. */
+  /** The services that have no active profile. */
   readonly inactive: readonly ComposeService[];
-  /** Those that its services are on. */
+  /** The networks that the active services use. */
   readonly networks: ReadonlyMap<string, ComposeNetwork>;
-  /** Volumes and networks by the names that Docker has for them. */
+  /**
+   * Maps a volume's key in the compose file to its Docker name. `networkNames` does the same for networks.
+   */
   readonly volumeNames: ReadonlyMap<string, string>;
   readonly networkNames: ReadonlyMap<string, string>;
-  /** `x-sentinelsim`. */
+  /** The `x-sentinelsim` section. Null if there is none. */
   readonly extension: YamlNode | null;
 }

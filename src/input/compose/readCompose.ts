@@ -1,4 +1,6 @@
-/** A Docker Compose project, with what its owner says beside it → the nodes that run in its containers. */
+/**
+ * Loads a Docker Compose project with the user's load options and finds the nodes that run in its containers.
+ */
 import { dirname, relative, resolve } from 'node:path';
 import { redisAt } from '../../domain/deployment/draft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -27,24 +29,28 @@ export interface ComposeDeployment {
   readonly nodes: ComposeNodes;
 }
 
-/** What is written, before a container starts. */
-interface Written {
+/** A parsed project whose containers have not been emulated yet. */
+interface ParsedProject {
   readonly project: ComposeProject;
   readonly said: SaidCommands;
   readonly problems: Problems;
 }
 
-function written(path: string, { file = [], set = [] }: LoadOptions, options: Options): Written {
+function parseProject(
+  path: string,
+  { file = [], set = [] }: LoadOptions,
+  projectOptions: Options,
+): ParsedProject {
   const problems: Problems = [];
-  const found = readProject([path, ...file], options, problems);
-  if (found === null) throw inputError(problems);
-  const project = { ...found, extension: withSettings(found.extension, set) };
+  const base = readProject([path, ...file], projectOptions, problems);
+  if (base === null) throw inputError(problems);
+  const project = { ...base, extension: withSettings(base.extension, set) };
   const services = [...project.services, ...project.inactive].map(({ name }) => name);
   const said = readSaidCommands(project.extension, services, problems);
   return { project, said, problems };
 }
 
-function started({ project, said, problems }: Written, isThorough = false): ComposeDeployment {
+function emulateStartup({ project, said, problems }: ParsedProject, isThorough = false): ComposeDeployment {
   return { project, nodes: readNodes(project, said, problems, isThorough) };
 }
 
@@ -52,56 +58,62 @@ function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean
   return redis.length > 0 && sentinels.length > 0;
 }
 
-/** Where Redis or its sentinels wait for a profile, it is asked for; if none has both, one that says why. */
-function withProfile(path: string, reading: LoadOptions, first: ComposeDeployment): ComposeDeployment | null {
+/**
+ * Tries each inactive profile and returns the first result with both Redis servers and Sentinels. Failing
+ * that, returns the first result whose errors may explain what is missing, or null.
+ */
+function withProfile(path: string, options: LoadOptions, first: ComposeDeployment): ComposeDeployment | null {
   const profiles = new Set(first.project.inactive.flatMap((service) => service.profiles));
-  let unclear: ComposeDeployment | null = null;
+  let fallback: ComposeDeployment | null = null;
   for (const profile of profiles) {
-    const other = started(written(path, reading, { profiles: [profile] }));
+    const other = emulateStartup(parseProject(path, options, { profiles: [profile] }));
     if (!isComplete(other)) {
-      if (!hasErrors(first.nodes.problems) && hasErrors(other.nodes.problems)) unclear ??= other;
+      if (!hasErrors(first.nodes.problems) && hasErrors(other.nodes.problems)) fallback ??= other;
       continue;
     }
     const { file } = other.project;
     addNote(other.nodes.problems, startOf(file), `as after: docker compose --profile ${profile} up`);
     return other;
   }
-  return unclear;
+  return fallback;
 }
 
-/** A server of Redis Cluster is nobody whom Sentinels watch. */
-function watchesSomebody({ nodes }: ComposeDeployment): boolean {
-  const isWatched = (master: Place, from: string) => {
+/** Whether a Sentinel monitors one of the deployment's servers. Redis Cluster nodes do not count. */
+function monitorsAnyServer({ nodes }: ComposeDeployment): boolean {
+  const isMonitorable = (master: Place, from: string) => {
     const server = redisAt(nodes, master, from)?.node;
     return server !== undefined && server.config.unmodelled['cluster-enabled'] !== 'yes';
   };
   return nodes.sentinels.some(({ node }) =>
-    node.config.masters.some((master) => isWatched(master, node.name)),
+    node.config.masters.some((master) => isMonitorable(master, node.name)),
   );
 }
 
-/** Where Redis or its sentinels are in another file of the repository, both are taken. */
-function withNeighbour(
+/**
+ * Completes the project with a nearby compose file that has the missing Redis servers or Sentinels. Null if
+ * no file fits.
+ */
+function withNearbyFile(
   path: string,
-  reading: LoadOptions,
+  options: LoadOptions,
   first: ComposeDeployment,
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
-  for (const neighbour of neighboursOf(file)) {
-    const both = quietly(() => started(written(path, reading, { beside: [neighbour] })));
-    // Sentinels that exit as they may not look up a name are those that were meant.
+  for (const nearbyFile of neighboursOf(file)) {
+    const both = tryRead(() => emulateStartup(parseProject(path, options, { beside: [nearbyFile] })));
+    // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasOtherErrors(both.nodes.problems)) continue;
-    if (!watchesSomebody(both)) continue;
+    if (!monitorsAnyServer(both)) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no sentinel';
-    const text = `this file alone has ${missing}: it is read together with ${relative(folder, neighbour)}`;
+    const text = `this file alone has ${missing}: it is read together with ${relative(folder, nearbyFile)}`;
     addWarning(both.nodes.problems, startOf(file), text);
     return both;
   }
   return null;
 }
 
-/** Null: the two files do not go together. */
-function quietly(read: () => ComposeDeployment): ComposeDeployment | null {
+/** Calls `read`; returns null if it throws an InputError. */
+function tryRead(read: () => ComposeDeployment): ComposeDeployment | null {
   try {
     return read();
   } catch (error) {
@@ -110,59 +122,71 @@ function quietly(read: () => ComposeDeployment): ComposeDeployment | null {
   }
 }
 
-/** A folder without a compose file, where each folder below has that of one machine; null: it is no such folder. */
+/** Reads a folder that has no compose file but one subfolder per machine. Null if the layout is different. */
 export function readMachineFolders(
   folder: string,
-  reading: LoadOptions,
+  options: LoadOptions,
   isThorough: boolean,
 ): ComposeDeployment | null {
-  const read = (file: string) => started(written(file, reading, {}), isThorough);
+  const read = (file: string) => emulateStartup(parseProject(file, options, {}), isThorough);
   const files = machineFiles(folder);
-  const machines = files.flatMap((file) => quietly(() => read(file)) ?? []);
+  const machines = files.flatMap((file) => tryRead(() => read(file)) ?? []);
   if (!areMachines(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
-  // One that Compose refuses is missing, which is worth an error.
+  // Read again if a file was rejected, so that its error is thrown and no machine is silently dropped.
   const all = machines.length === files.length ? machines : files.map(read);
-  return joinMachines(folder, all, reading.hosts ?? new Map());
+  return joinMachines(folder, all, options.hosts ?? new Map());
 }
 
-/** The compose file of one machine, with those of the others in the folders beside it; null: there are no others. */
+/**
+ * Reads the compose file of one machine together with those in the sibling folders. Null if there are no
+ * other machines.
+ */
 export function readMachinesBeside(
   path: string,
-  reading: LoadOptions,
+  options: LoadOptions,
   isThorough: boolean,
 ): ComposeDeployment | null {
   const folder = pathKind(path) === 'folder' ? path : dirname(path);
-  const own = usualFile(folder);
-  const isWhole = own === undefined || (folder !== path && resolve(own) !== resolve(path));
-  if (isWhole || (reading.file ?? []).length > 0 || !isOnHost(own)) return null;
+  const defaultFile = usualFile(folder);
+  const isStandalone =
+    defaultFile === undefined || (folder !== path && resolve(defaultFile) !== resolve(path));
+  if (isStandalone || (options.file ?? []).length > 0 || !isOnHost(defaultFile)) return null;
   const root = dirname(resolve(folder));
-  const all = readMachineFolders(relative('', root) || '.', reading, isThorough);
-  if (all === null || !all.project.files.some((file) => resolve(file) === resolve(own))) return null;
+  const all = readMachineFolders(relative('', root) || '.', options, isThorough);
+  if (all === null || !all.project.files.some((file) => resolve(file) === resolve(defaultFile))) return null;
   const text = `this is one machine of several: those in the folders beside it are read, too`;
-  addNote(all.nodes.problems, startOf(own), text);
+  addNote(all.nodes.problems, startOf(defaultFile), text);
   return all;
 }
 
-/** Compose files of the folders below that speak of Redis. */
+/** The default compose files in the subfolders that mention Redis, Valkey or Sentinel. */
 export function projectsBelow(folder: string): readonly string[] {
-  return foldersIn(folder).flatMap((below) => {
-    const file = usualFile(below);
-    return file !== undefined && composeFilesIn(below).includes(file) ? [file] : [];
+  return foldersIn(folder).flatMap((subfolder) => {
+    const file = usualFile(subfolder);
+    return file !== undefined && composeFilesIn(subfolder).includes(file) ? [file] : [];
   });
 }
 
-/** A folder without a compose file, where one folder below has the servers and another the Sentinels; null: it has no such two. */
-export function readFoldersBelow(folder: string, reading: LoadOptions): ComposeDeployment | null {
+/**
+ * Reads a folder that has no compose file, but Redis servers in one subfolder and Sentinels in another. Null
+ * if the layout is different.
+ */
+export function readFoldersBelow(folder: string, options: LoadOptions): ComposeDeployment | null {
   const [file] = projectsBelow(folder);
-  const first = file === undefined ? null : quietly(() => started(written(file, reading, {})));
-  return first === null || isComplete(first) ? null : withNeighbour(file!, reading, first);
+  const first = file === undefined ? null : tryRead(() => emulateStartup(parseProject(file, options, {})));
+  return first === null || isComplete(first) ? null : withNearbyFile(file!, options, first);
 }
 
-/** `isThorough`: for whoever wants to know all that is wrong. Then errors do not end it, and containers start several times. */
-export function readCompose(path: string, reading: LoadOptions, isThorough = false): ComposeDeployment {
-  const first = started(written(path, reading, { isTolerant: isThorough }), isThorough);
+/**
+ * Reads a compose deployment. With `isThorough`, reading continues after errors and containers are started
+ * several times, to find as many problems as possible.
+ */
+export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
+  const first = emulateStartup(parseProject(path, options, { isTolerant: isThorough }), isThorough);
   if (isComplete(first)) return first;
-  // What does not start is missing here, and not elsewhere.
-  const isWhole = hasErrors(first.nodes.problems);
-  return withProfile(path, reading, first) ?? (isWhole ? null : withNeighbour(path, reading, first)) ?? first;
+  // If there are errors, the missing nodes probably failed to start, so do not look in other files.
+  const hasOwnErrors = hasErrors(first.nodes.problems);
+  return (
+    withProfile(path, options, first) ?? (hasOwnErrors ? null : withNearbyFile(path, options, first)) ?? first
+  );
 }

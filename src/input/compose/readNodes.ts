@@ -1,4 +1,7 @@
-/** A compose project → the nodes of a deployment: its containers are started, and the servers that run in them are read. */
+/**
+ * Finds the nodes of a compose project by emulating the startup of its containers and reading the servers
+ * that run in them.
+ */
 
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
@@ -36,88 +39,106 @@ import { withProgramTaken } from './takenForFile.ts';
 import { reportUnpublishable } from './takenPorts.ts';
 import { type Placed, wiringOf } from './wiring.ts';
 
-/** How a node came to be. */
+/** The container, image and server process behind a node. */
 export interface Origin {
   readonly place: Place;
   readonly image: Image;
   readonly server: StartedServer;
-  /** What it writes into its configuration file counts after a restart; undefined: nobody tried. */
+  /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
   readonly keepsFile: boolean | undefined;
-  /** Variables of its container that change nothing. */
+  /** Environment variables of the container that have no effect. */
   readonly idle: readonly string[];
 }
 
 /** The nodes that were found, in file order. */
 export interface ComposeNodes extends DeploymentDraft {
   readonly origins: ReadonlyMap<string, Origin>;
-  /** Services that are meant to have a server, and end before it starts, or of whose configuration nothing can be read. */
+  /** Services that should run a server but exit before it starts, or whose configuration cannot be read. */
   readonly failed: readonly string[];
 }
 
 interface Candidate {
-  readonly place: Place;
+  readonly instance: Place;
   readonly image: Image;
   readonly container: Container;
 }
 
-/** The service with what its owner says that it runs. */
-function withSaid(service: ComposeService, said: SaidCommands): ComposeService {
-  const words = said.get(service.name);
-  return words == null ? service : { ...service, entrypoint: { ...words, words: [] }, command: words };
+/** Applies the service's `x-sentinelsim.run` command, if it has one. */
+function withCommandOverride(service: ComposeService, overrides: SaidCommands): ComposeService {
+  const override = overrides.get(service.name);
+  return override == null
+    ? service
+    : { ...service, entrypoint: { ...override, words: [] }, command: override };
 }
 
-/** Words of which the name of a setting of Redis or Sentinel has at least one. */
-const SETTING =
+/** Matches environment variable names that look like Redis or Sentinel settings. */
+const SETTING_NAME =
   /REDIS|VALKEY|SENTINEL|MASTER|PRIMARY|SLAVE|REPLICA|QUORUM|DOWN_?AFTER|FAILOVER|PASSW|MAX_?MEMORY|AOF|APPENDONLY/i;
 
-/** redis-cli reads one variable in health checks, and scripts of images some that are not followed here. */
-function withTrials(container: Container, { service }: Place, image: Image): Container {
+/**
+ * Selects the variables to test for having no effect. Skips `REDISCLI_AUTH`, which redis-cli reads in health
+ * checks, and variables that the image's own scripts read, because not all of them are emulated.
+ */
+function withVariableTrials(container: Container, { service }: Place, image: Image): Container {
   const tried = [...service.environment.keys()].filter(
-    (name) => SETTING.test(name) && name !== 'REDISCLI_AUTH' && !isReadBy(image, name),
+    (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isReadBy(image, name),
   );
   return { ...container, tried };
 }
 
-/** A container in which a server may start; null: it is somebody else's business, or `problems` say what it lacks. */
+/**
+ * Prepares a container that may start a server. Null if it is unrelated to Redis, has errors (added to
+ * `problems`) or has an unknown image (added to `unknownImageServices`).
+ */
 function candidateOf(
-  place: Place,
-  places: readonly Place[],
+  instance: Place,
+  instances: readonly Place[],
   builds: Builds,
-  { isSaid, isThorough }: { readonly isSaid: boolean; readonly isThorough: boolean },
-  unclear: ComposeService[],
+  { hasOverride, isThorough }: { readonly hasOverride: boolean; readonly isThorough: boolean },
+  unknownImageServices: ComposeService[],
   problems: Problems,
 ): Candidate | null {
-  const { service } = place;
-  const own: Problems = [];
-  const image = imageOf(service, builds, own);
+  const { service } = instance;
+  const imageProblems: Problems = [];
+  const image = imageOf(service, builds, imageProblems);
   if (image === null) {
-    if (isMeantAsServer(service)) problems.push(...own);
+    if (isMeantAsServer(service)) problems.push(...imageProblems);
     return null;
   }
-  const container = containerOf(place, places, image);
+  const container = containerOf(instance, instances, image);
   if (reportNoProgram(service, image, container.call.words, problems)) return null;
   if (image.flavour === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
-    unclear.push(service);
+    unknownImageServices.push(service);
     return null;
   }
-  if (!isSaid && !mayServe(container, service, image)) return null;
-  if (hasErrors(own) && image.server === null && !isMeantAsServer(service)) {
-    noteBuild(own, problems);
+  if (!hasOverride && !mayServe(container, service, image)) return null;
+  if (hasErrors(imageProblems) && image.server === null && !isMeantAsServer(service)) {
+    noteBuild(imageProblems, problems);
     return null;
   }
-  problems.push(...own);
-  if (hasErrors(own)) return null;
-  return { place, image, container: isThorough ? withTrials(container, place, image) : container };
+  problems.push(...imageProblems);
+  if (hasErrors(imageProblems)) return null;
+  return {
+    instance,
+    image,
+    container: isThorough ? withVariableTrials(container, instance, image) : container,
+  };
 }
 
-/** The scripts of bitnami's images write the configuration by variables. */
-function variablesIn({ yaml }: ComposeService, { flavour, server }: Image): Surroundings['variableAt'] {
+/**
+ * Returns a lookup from a configuration line to the position of the environment variable behind it. Only
+ * Bitnami images generate their configuration from variables.
+ */
+function variableLocator({ yaml }: ComposeService, { flavour, server }: Image): Surroundings['variableAt'] {
   if (flavour !== 'bitnami' || server === null) return () => undefined;
-  const written = new Map(entriesOf(child(yaml, 'environment')));
-  return (line) => written.get(variableFor(line, server.product) ?? '')?.keyAt;
+  const entries = new Map(entriesOf(child(yaml, 'environment')));
+  return (line) => entries.get(variableFor(line, server.product) ?? '')?.keyAt;
 }
 
-/** Of a server whose file is not there its command alone tells too little. */
+/**
+ * Whether the server's configuration file, if it has one, was read. The command line alone is not enough to
+ * describe the node.
+ */
 function isFileRead(
   { words }: StartedServer,
   { flavour }: Image,
@@ -133,49 +154,56 @@ function isFileRead(
 }
 
 function nodesOf(
-  { place, image }: Candidate,
+  { instance, image }: Candidate,
   start: Start,
   { file, folder }: ComposeProject,
   problems: Problems,
 ): readonly (Unnamed & { readonly origin: Origin; readonly isRead: boolean })[] {
-  const { service } = place;
+  const { service } = instance;
   const commandAt = (service.command ?? service.entrypoint)?.at ?? service.at;
-  const found: Diagnostic[] = [];
-  const around = { file, folder, commandAt, variableAt: variablesIn(service, image) };
+  const diagnostics: Diagnostic[] = [];
+  const positions = { file, folder, commandAt, variableAt: variableLocator(service, image) };
   const nodes = start.servers.map((server, index) => {
-    const own: Diagnostic[] = [];
-    const node = nodeOf({ service, image, server, around }, own);
-    found.push(...withProgramTaken(own, server, service));
+    const nodeProblems: Diagnostic[] = [];
+    const node = nodeOf({ service, image, server, positions }, nodeProblems);
+    diagnostics.push(...withProgramTaken(nodeProblems, server, service));
     const { keepsFile = [], idle = [] } = start.lessons ?? {};
     const places = node?.named('').places ?? new Map();
     const isRead =
-      node !== null && (!hasErrors(found) || (places.size > 0 && isFileRead(server, image, service, places)));
-    // Who asks for the master at each start needs no note of it.
+      node !== null &&
+      (!hasErrors(diagnostics) || (places.size > 0 && isFileRead(server, image, service, places)));
+    // A container that looks up the master at every start does not need to persist its role.
     const keeps = start.findsMaster === true || keepsFile[index];
-    return node && { ...node, isRead, origin: { place, image, server, keepsFile: keeps, idle } };
+    return (
+      node && {
+        ...node,
+        isRead,
+        origin: { place: instance, image, server, keepsFile: keeps, idle } satisfies Origin,
+      }
+    );
   });
-  if (start.servers.length > 0) problems.push(...service.problems, ...withCauses(found, service));
+  if (start.servers.length > 0) problems.push(...service.problems, ...withCauses(diagnostics, service));
   return nodes.filter((node) => node !== null);
 }
 
-/** Several servers of one container are told apart by their ports. */
-function nameOf(place: Place, { port }: Unnamed, nodes: readonly Unnamed[]): string {
-  return nodes.length === 1 ? place.name : `${place.name}-${port}`;
+/** The node name: the container name, plus the port if the container runs several servers. */
+function nameOf(instance: Place, { port }: Unnamed, nodes: readonly Unnamed[]): string {
+  return nodes.length === 1 ? instance.name : `${instance.name}-${port}`;
 }
 
-interface Found {
+interface CollectedNodes {
   readonly redis: RedisDraft[];
   readonly sentinels: SentinelDraft[];
   readonly origins: Map<string, Origin>;
   readonly failed: string[];
   readonly unread: string[];
   readonly placed: Placed[];
-  /** What scripts told servers of other containers. */
-  readonly orders: GivenOrder[];
-  readonly told: Told[];
+  /** REPLICAOF commands sent by container scripts. */
+  readonly replicaofCommands: GivenOrder[];
+  readonly reports: Told[];
 }
 
-/** A job that tells others what to do ends when that is done. */
+/** Whether the container is a setup job that sent REPLICAOF commands and exited successfully. */
 function isJob({ failure, orders = [] }: Start): boolean {
   return failure?.why === 'ended' && failure.status === 0 && orders.length > 0;
 }
@@ -184,102 +212,114 @@ function collect(
   candidate: Candidate,
   start: Start,
   project: ComposeProject,
-  found: Found,
+  collected: CollectedNodes,
   problems: Problems,
 ): void {
-  const { place, image } = candidate;
-  found.orders.push(...(start.orders ?? []).map((order) => ({ ...order, from: place })));
+  const { instance, image } = candidate;
+  collected.replicaofCommands.push(...(start.orders ?? []).map((order) => ({ ...order, from: instance })));
   if (start.failure !== null && !isJob(start)) {
-    if (reportFailure(place, image, start.failure, problems)) found.failed.push(place.service.name);
+    if (reportFailure(instance, image, start.failure, problems)) collected.failed.push(instance.service.name);
   }
-  const own: Problems = [];
-  const nodes = nodesOf(candidate, start, project, own);
+  const containerProblems: Problems = [];
+  const nodes = nodesOf(candidate, start, project, containerProblems);
   if (nodes.length > 0) {
-    reportUnpublishable(place.service, project, own);
-    noteOnEachMachine(place.service, own);
-    noteScale(place.service, own);
+    reportUnpublishable(instance.service, project, containerProblems);
+    noteOnEachMachine(instance.service, containerProblems);
+    noteScale(instance.service, containerProblems);
   }
-  const { extraHosts } = place.service;
+  const { extraHosts } = instance.service;
   for (const node of nodes) {
-    const name = nameOf(place, node, nodes);
+    const name = nameOf(instance, node, nodes);
     if (!node.isRead) {
-      found.failed.push(place.service.name);
-      found.unread.push(name);
+      collected.failed.push(instance.service.name);
+      collected.unread.push(name);
     }
-    found.placed.push({ node: name, port: node.port, place, announced: node.announced });
-    found.origins.set(name, node.origin);
-    reportBoundElsewhere(node.named(name), place, project, own);
+    collected.placed.push({ node: name, port: node.port, instance, announced: node.announced });
+    collected.origins.set(name, node.origin);
+    reportBoundElsewhere(node.named(name), instance, project, containerProblems);
     if (node.kind === 'redis') {
       const draft = redisWithHosts(node.named(name), extraHosts);
       const told = start.findsMaster ? { told: 'by-sentinels' as const } : {};
-      found.redis.push({ ...draft, node: { ...draft.node, ...told } });
-    } else found.sentinels.push(sentinelWithHosts(node.named(name), extraHosts));
+      collected.redis.push({ ...draft, node: { ...draft.node, ...told } });
+    } else collected.sentinels.push(sentinelWithHosts(node.named(name), extraHosts));
   }
-  const names = nodes.map((node) => nameOf(place, node, nodes));
-  found.told.push({ service: place.service, nodes: names, problems: own });
+  const names = nodes.map((node) => nameOf(instance, node, nodes));
+  collected.reports.push({ service: instance.service, nodes: names, problems: containerProblems });
 }
 
 export function readNodes(
   project: ComposeProject,
-  said: SaidCommands,
+  overrides: SaidCommands,
   problems: Problems,
   isThorough: boolean,
 ): ComposeNodes {
   const services = project.services
-    .filter(({ name }) => said.get(name) !== null)
-    .map((service) => withSaid(service, said));
+    .filter(({ name }) => overrides.get(name) !== null)
+    .map((service) => withCommandOverride(service, overrides));
   const isForSwarm = services.some(({ yaml }) => child(yaml, 'deploy') !== undefined);
-  const places = placeContainers({ ...project, services }, isForSwarm ? stacksOf(project.folder) : []);
+  const instances = placeContainers({ ...project, services }, isForSwarm ? stacksOf(project.folder) : []);
   const builds = buildsOf(project);
-  const stuck: string[] = [];
-  const unclear: ComposeService[] = [];
-  const candidates = places.flatMap((place) => {
-    const own: Problems = [];
-    const isSaid = said.has(place.service.name);
-    const candidate = candidateOf(place, places, builds, { isSaid, isThorough }, unclear, own);
-    problems.push(...own);
-    if (candidate === null && hasErrors(own)) stuck.push(place.service.name);
+  const failedEarly: string[] = [];
+  const unknownImageServices: ComposeService[] = [];
+  const candidates = instances.flatMap((instance) => {
+    const candidateProblems: Problems = [];
+    const hasOverride = overrides.has(instance.service.name);
+    const candidate = candidateOf(
+      instance,
+      instances,
+      builds,
+      { hasOverride, isThorough },
+      unknownImageServices,
+      candidateProblems,
+    );
+    problems.push(...candidateProblems);
+    if (candidate === null && hasErrors(candidateProblems)) failedEarly.push(instance.service.name);
     return candidate ?? [];
   });
-  for (const { place } of candidates) warnOfHiddenNames(place.service, places, problems);
+  for (const { instance } of candidates) warnOfHiddenNames(instance.service, instances, problems);
   noteMissingFiles(
-    services.filter((service) => !candidates.some(({ place }) => place.service === service)),
+    services.filter((service) => !candidates.some(({ instance }) => instance.service === service)),
     problems,
   );
   const starts = startContainers(candidates.map(({ container }) => container));
-  const found: Found = {
+  const collected: CollectedNodes = {
     redis: [],
     sentinels: [],
     origins: new Map(),
-    failed: stuck,
+    failed: failedEarly,
     unread: [],
     placed: [],
-    orders: [],
-    told: [],
+    replicaofCommands: [],
+    reports: [],
   };
   for (const [index, candidate] of candidates.entries()) {
-    collect(candidate, starts[index]!, project, found, problems);
+    collect(candidate, starts[index]!, project, collected, problems);
   }
-  const { sentinels, origins, placed } = found;
+  const { sentinels, origins, placed } = collected;
   warnOfNewerImages(origins, problems);
   warnOfDesktopNames(sentinels, problems);
-  const redis = withOrders(found.redis, placed, found.orders);
+  const redis = withOrders(collected.redis, placed, collected.replicaofCommands);
   const isComplete = redis.length > 0 && sentinels.length > 0;
-  found.failed.push(...reportUnknownImages([...new Set(unclear)], isComplete, problems));
+  collected.failed.push(...reportUnknownImages([...new Set(unknownImageServices)], isComplete, problems));
   const hosts = hostsInUse(redis, sentinels, true);
-  const meant = withMeantAddresses(project, placed, places, { redis, sentinels }, hosts, problems);
-  const read = [...origins.values()].flatMap(({ server }) => [...server.files.read]);
-  const elsewhere = otherMachines(redis, sentinels, meant);
+  const intended = withMeantAddresses(project, placed, instances, { redis, sentinels }, hosts, problems);
+  const readPaths = [...origins.values()].flatMap(({ server }) => [...server.files.read]);
+  const remoteHosts = otherMachines(redis, sentinels, intended);
   const needed = [...hostsInUse(redis, sentinels, false)];
-  const here = new Set(needed.filter((host) => !elsewhere.has(host)));
-  const wired = wiringOf(project, meant, here, [...project.files, ...read], problems);
-  const draft = { file: project.file, problems, redis, sentinels, unread: found.unread, ...wired };
-  const aside = reportTold(draft, found.told, problems);
+  const localHosts = new Set(needed.filter((host) => !remoteHosts.has(host)));
+  const network = wiringOf(project, intended, localHosts, [...project.files, ...readPaths], problems);
+  const draft = { file: project.file, problems, redis, sentinels, unread: collected.unread, ...network };
+  const ignored = reportTold(draft, collected.reports, problems);
   return {
     ...draft,
-    redis: redis.filter(({ node }) => !aside.some(({ nodes }) => nodes.includes(node.name))),
-    // Rules compare addresses with those that the files name.
-    origins: new Map(meant.map(({ node, place }) => [node, { ...origins.get(node)!, place }])),
-    failed: found.failed.filter((name) => !aside.some(({ service }) => service.name === name)),
+    redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
+    // Use the intended addresses, because lint rules compare them with those in the files.
+    origins: new Map(
+      intended.map(({ node, instance }) => [
+        node,
+        { ...origins.get(node)!, place: instance } satisfies Origin,
+      ]),
+    ),
+    failed: collected.failed.filter((name) => !ignored.some(({ service }) => service.name === name)),
   };
 }

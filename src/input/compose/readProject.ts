@@ -19,42 +19,40 @@ import { replaceVariables, type Variables } from './reading/template.ts';
 import { scalesOf, withScale } from './scales.ts';
 
 export interface Options {
-  /** Instead of those of COMPOSE_PROFILES. */
+  /** Profiles to activate; overrides COMPOSE_PROFILES. */
   readonly profiles?: readonly string[];
   /** Compose files of other projects that run at the same time. */
   readonly beside?: readonly string[];
-  /** Reads on where Compose would refuse a service. */
+  /** Keep reading even if Compose would reject a service. */
   readonly isTolerant?: boolean;
 }
 
-/** COMPOSE_PROJECT_NAME, the `name:` of the last file that has one, or the folder's. */
-function projectName(
-  files: readonly string[],
-  folder: string,
-  variables: Variables,
-  project: Project,
-): string {
+/** The project name: COMPOSE_PROJECT_NAME, else the last `name:` in the files, else the folder name. */
+function projectName(files: readonly string[], folder: string, variables: Variables, state: Project): string {
   const given = variables.get('COMPOSE_PROJECT_NAME') ?? '';
   if (given !== '') return normalizeName(given);
-  const names = files.map((file) => textOf(child(parseFile(file, null, project) ?? undefined, 'name')));
+  const names = files.map((file) => textOf(child(parseFile(file, null, state) ?? undefined, 'name')));
   const replaced = replaceVariables(names.findLast((name) => name !== '') ?? '', variables);
-  const written = 'text' in replaced ? normalizeName(replaced.text) : '';
-  return written || normalizeName(basename(resolve(folder)));
+  const fromFiles = 'text' in replaced ? normalizeName(replaced.text) : '';
+  return fromFiles || normalizeName(basename(resolve(folder)));
 }
 
-/** The variables of `.env`, and those that Compose sets. The environment of this process is not looked at: a run depends on files alone. */
-function variablesOf({ files, variables }: Found, folder: string, project: Project): Variables {
-  const set = new Map([
+/**
+ * The variables from `.env` plus those that Compose sets. The process environment is ignored, so that a run
+ * depends only on files.
+ */
+function variablesOf({ files, variables }: Found, folder: string, state: Project): Variables {
+  const builtIn = new Map([
     ['PWD', resolve(folder)],
-    ['COMPOSE_PROJECT_NAME', projectName(files, folder, variables, project)],
+    ['COMPOSE_PROJECT_NAME', projectName(files, folder, variables, state)],
   ]);
-  return { get: (name) => set.get(name) ?? variables.get(name) };
+  return { get: (name) => builtIn.get(name) ?? variables.get(name) };
 }
 
 function activeProfiles(variables: Variables, { profiles = [] }: Options): ReadonlySet<string> {
   if (profiles.length > 0) return new Set(profiles);
-  const set = (variables.get('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
-  return new Set(set.filter((name) => name !== ''));
+  const names = (variables.get('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
+  return new Set(names.filter((name) => name !== ''));
 }
 
 function servicesOf(model: YamlMapping, problems: Problems): ReadonlyMap<string, YamlMapping> {
@@ -92,16 +90,27 @@ function readServices(
 ): Pick<ComposeProject, 'services' | 'inactive'> {
   const all = servicesOf(model, problems);
   const isActive = (service: YamlMapping) => {
-    const own = profilesOf(service);
-    return own.length === 0 || profiles.has('*') || own.some((profile) => profiles.has(profile));
+    const serviceProfiles = profilesOf(service);
+    return (
+      serviceProfiles.length === 0 ||
+      profiles.has('*') ||
+      serviceProfiles.some((profile) => profiles.has(profile))
+    );
   };
   const active = new Map([...all].filter(([, service]) => isActive(service)));
-  const left = { ports: PORTS_MAX };
-  const read = (name: string, service: YamlMapping, general: Problems | null) => {
-    const own: Problems = [];
+  const budget = { ports: PORTS_MAX };
+  const read = (name: string, service: YamlMapping, projectProblems: Problems | null) => {
+    const serviceProblems: Problems = [];
     const at = (child(model, 'services') as YamlMapping).entries.get(name)!.keyAt;
-    const around = { model, folder, variables, left, own, problems: general ?? own };
-    return readService(name, at, service, active, around);
+    const context = {
+      model,
+      folder,
+      variables,
+      budget,
+      serviceProblems,
+      problems: projectProblems ?? serviceProblems,
+    };
+    return readService(name, at, service, active, context);
   };
   return {
     services: [...active].map(([name, service]) => read(name, service, problems)),
@@ -111,39 +120,42 @@ function readServices(
   };
 }
 
-function variableFiles(model: YamlMapping): readonly string[] {
+function envFilesOf(model: YamlMapping): readonly string[] {
   const services = entriesOf(child(model, 'services')).map(([, { value }]) => value);
   return services.flatMap((service) =>
     itemsOf(child(service, 'env_file')).map((each) => textOf(child(each, 'path'))),
   );
 }
 
-function readFiles(found: Found, options: Options, problems: Problems): ComposeProject | null {
-  const [file] = found.files;
+function readFiles(projectFiles: Found, options: Options, problems: Problems): ComposeProject | null {
+  const [file] = projectFiles.files;
   if (file === undefined) return null;
   const folder = dirname(file);
-  const project = newProject(problems);
-  const variables = variablesOf(found, folder, project);
-  const named = found.files.map((each) => ({ file: each, namedAt: null }));
-  const own = loadFiles(named, { folder, variables }, project);
-  if (own === null) return null;
+  const state = newProject(problems);
+  const variables = variablesOf(projectFiles, folder, state);
+  const named = projectFiles.files.map((each) => ({ file: each, namedAt: null }));
+  const mainModel = loadFiles(named, { folder, variables }, state);
+  if (mainModel === null) return null;
   const name = variables.get('COMPOSE_PROJECT_NAME')!;
-  const model = withBeside(own, name, options.beside ?? [], { folder, variables }, project);
+  const model = withBeside(mainModel, name, options.beside ?? [], { folder, variables }, state);
   checkShapes(model, problems);
   if (hasErrors(problems)) return null;
   warnOfRefusedValues(model, problems);
   const profiles = activeProfiles(variables, options);
-  const { services: written, inactive } = readServices(model, folder, variables, profiles, problems);
-  checkCycles(written, problems);
-  const scales = scalesOf(found.files, new Set([...written, ...inactive].map(({ name: own }) => own)));
-  const services = written.map((service) => withScale(service, scales.get(service.name)));
+  const { services: declared, inactive } = readServices(model, folder, variables, profiles, problems);
+  checkCycles(declared, problems);
+  const scales = scalesOf(
+    projectFiles.files,
+    new Set([...declared, ...inactive].map(({ name: serviceName }) => serviceName)),
+  );
+  const services = declared.map((service) => withScale(service, scales.get(service.name)));
   const networks = networksOf(model, services);
   for (const network of networks.keys()) checkSubnet(network, model, problems);
   if (hasErrors(problems) && !options.isTolerant) return null;
   return {
     name,
     file,
-    files: [...found.files, ...(options.beside ?? []), join(folder, '.env'), ...variableFiles(model)],
+    files: [...projectFiles.files, ...(options.beside ?? []), join(folder, '.env'), ...envFilesOf(model)],
     folder,
     services,
     inactive,
@@ -155,16 +167,18 @@ function readFiles(found: Found, options: Options, problems: Problems): ComposeP
 }
 
 /**
- * `files`: compose files as after `-f`, each over those before it, or one folder; none: the folder where we are.
- * Null: Docker Compose would refuse it, and `problems` say why. What concerns one service alone is in its own `problems`.
+ * Reads a compose project. Problems that affect only one service are stored in that service's `problems`.
+ * @param files compose files as for `-f` (later ones override earlier ones), or one folder; empty for the
+ * current directory.
+ * @returns null if Docker Compose would reject the project; the reasons are added to `problems`.
  */
 export function readProject(
   files: readonly string[],
   options: Options,
   problems: Problems,
 ): ComposeProject | null {
-  const own: Problems = [];
-  const project = readFiles(findFiles(files, own), options, own);
-  problems.push(...distinct(own));
+  const diagnostics: Problems = [];
+  const project = readFiles(findFiles(files, diagnostics), options, diagnostics);
+  problems.push(...distinct(diagnostics));
   return project;
 }

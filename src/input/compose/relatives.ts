@@ -1,13 +1,13 @@
-/** Relatives of Redis: nothing is said of how they fail over. */
+/** Reports a Redis-compatible server, such as KeyDB, whose failover behaviour is not simulated. */
 import { addError, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './project.ts';
 
 export function reportRelative(
   { name, image, at }: ComposeService,
-  relative: string,
+  product: string,
   problems: Problems,
 ): void {
-  addError(problems, at, `${name} runs ${relative}, which is not simulated here`, {
+  addError(problems, at, `${name} runs ${product}, which is not simulated here`, {
     found: image,
     expected: 'Redis or Valkey',
     hint: 'the same deployment with Redis: image: redis and its command in a second file (-f)',

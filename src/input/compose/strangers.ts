@@ -1,4 +1,6 @@
-/** Servers that no Sentinel watches: what keeps them from starting is no concern of a failover. */
+/**
+ * Excludes servers that fail to start but that no Sentinel monitors, because they cannot affect a failover.
+ */
 
 import { type DeploymentDraft, nodeOfHost } from '../../domain/deployment/draft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
@@ -6,59 +8,66 @@ import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.t
 import { list } from '../../util/text/numbers.ts';
 import type { ComposeService } from './project.ts';
 
-/** What was found in one container. */
+/** The nodes and diagnostics of one container. */
 export interface Told {
   readonly service: ComposeService;
   readonly nodes: readonly string[];
   readonly problems: Problems;
 }
 
-/** All servers that Sentinels watch, and those that follow each other with them. */
-function watchedNodes(draft: DeploymentDraft): ReadonlySet<string> {
-  const watched = new Set(
+/** The servers that Sentinels monitor, plus all servers connected to them by replication. */
+function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
+  const monitored = new Set(
     draft.sentinels.flatMap(({ node }) =>
       node.config.masters.flatMap((master) =>
-        [master, ...master.knownReplicas].flatMap((place) => nodeOfHost(draft, place, node.name) ?? []),
+        [master, ...master.knownReplicas].flatMap((endpoint) => nodeOfHost(draft, endpoint, node.name) ?? []),
       ),
     ),
   );
   const links = draft.redis.flatMap(({ node: { name, config } }) => {
-    const above = config.replicaof === null ? null : nodeOfHost(draft, config.replicaof, name);
-    return above === null ? [] : [[name, above] as const];
+    const master = config.replicaof === null ? null : nodeOfHost(draft, config.replicaof, name);
+    return master === null ? [] : [[name, master] as const];
   });
-  for (let before = -1; before !== watched.size; ) {
-    before = watched.size;
+  for (let previousSize = -1; previousSize !== monitored.size; ) {
+    previousSize = monitored.size;
     for (const pair of links) {
-      if (pair.some((name) => watched.has(name))) for (const name of pair) watched.add(name);
+      if (pair.some((name) => monitored.has(name))) for (const name of pair) monitored.add(name);
     }
   }
-  return watched;
+  return monitored;
 }
 
-/** Errors that leave no doubt whom the server follows: a line that Redis refuses, and that says something else. */
-function isReadable({ severity, rule, found }: Diagnostic): boolean {
+/**
+ * Whether the server's master is still known despite this diagnostic. True for non-errors and for rejected
+ * directives other than `replicaof`.
+ */
+function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
   return severity !== 'error' || (rule === 'bad-directive' && !/^(?:replicaof|slaveof)\b/i.test(found));
 }
 
-/** Adds what was told to the problems, and gives the containers that are left out: nobody watches their servers, which would not start. */
+/**
+ * Adds the containers' diagnostics to `problems`. A container with only unmonitored servers that fail to
+ * start gets a note instead.
+ * @returns the containers to exclude.
+ */
 export function reportTold(
   draft: DeploymentDraft,
-  told: readonly Told[],
+  reports: readonly Told[],
   problems: Problems,
 ): readonly Told[] {
-  const watched = watchedNodes(draft);
+  const monitored = monitoredNodes(draft);
   const servers = new Set(draft.redis.map(({ node }) => node.name));
-  const aside = told.filter(
-    ({ nodes, problems: own }) =>
-      watched.size > 0 &&
-      hasErrors(own) &&
-      own.every(isReadable) &&
+  const excluded = reports.filter(
+    ({ nodes, problems: diagnostics }) =>
+      monitored.size > 0 &&
+      hasErrors(diagnostics) &&
+      diagnostics.every(leavesMasterKnown) &&
       nodes.length > 0 &&
-      nodes.every((name) => servers.has(name) && !watched.has(name)),
+      nodes.every((name) => servers.has(name) && !monitored.has(name)),
   );
-  for (const each of told) if (!aside.includes(each)) problems.push(...each.problems);
-  for (const { service, nodes, problems: own } of aside) {
-    const { message, found } = own.find(({ severity }) => severity === 'error')!;
+  for (const each of reports) if (!excluded.includes(each)) problems.push(...each.problems);
+  for (const { service, nodes, problems: diagnostics } of excluded) {
+    const { message, found } = diagnostics.find(({ severity }) => severity === 'error')!;
     addNote(
       problems,
       service.at,
@@ -68,5 +77,5 @@ export function reportTold(
       },
     );
   }
-  return aside;
+  return excluded;
 }

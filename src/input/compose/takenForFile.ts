@@ -1,4 +1,7 @@
-/** A server as the entry point takes the program that the command begins with for its configuration file. */
+/**
+ * Detects a server that is the entry point and so mistakes the first word of the command, a program name, for
+ * its configuration file.
+ */
 import { basename } from 'node:path';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, startOf } from '../../util/parsing/problems.ts';
@@ -9,20 +12,25 @@ import type { ComposeService } from './project.ts';
 
 const PROGRAM = /^(?:\S*\/)?(?:(?:ba|da|a)?sh|(?:redis|valkey)-(?:server|sentinel))$/;
 
-/** The program; null: it is given a file, or none. */
+/**
+ * The program name that the server receives as its configuration path. Null if it gets a real file or none.
+ */
 export function programTakenForFile({ words }: Pick<StartedServer, 'words'>): string | null {
   const { configPath } = readServerCall(words, startOf(''));
   return configPath !== null && PROGRAM.test(configPath) ? configPath : null;
 }
 
-/** It reads nothing of what follows, so that is all there is to say: in place of `found`. */
+/**
+ * If the server mistook a program for its configuration file, replaces `diagnostics` with that one error; the
+ * others follow from it.
+ */
 export function withProgramTaken(
-  found: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
   server: StartedServer,
   service: ComposeService,
 ): readonly Diagnostic[] {
   const program = programTakenForFile(server);
-  if (program === null || !found.some(({ severity }) => severity === 'error')) return found;
+  if (program === null || !diagnostics.some(({ severity }) => severity === 'error')) return diagnostics;
   const { name, command, entrypoint, at } = service;
   const entry = basename(server.words[0]!);
   const problems: Diagnostic[] = [];

@@ -1,33 +1,42 @@
-/** A port of the host leads to one container: Docker does not start the next one that publishes it, nor one at an address of nobody. */
+/**
+ * Reports published ports that keep a container from starting: a host port that is already taken, or an
+ * address that the host does not have.
+ */
 import { addError, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import type { ComposeProject, ComposeService, PublishedPort } from './project.ts';
 
-/** Those of a swarm may be on different machines. */
-function isPlaced({ yaml }: ComposeService): boolean {
+/**
+ * Whether a service has swarm placement rules. Such services may run on different machines, so their ports
+ * need not conflict.
+ */
+function hasPlacement({ yaml }: ComposeService): boolean {
   return child(child(yaml, 'deploy'), 'placement') !== undefined;
 }
 
-function clash(one: PublishedPort, other: PublishedPort): boolean {
+function portsConflict(one: PublishedPort, other: PublishedPort): boolean {
   if (one.published === null || one.published !== other.published) return false;
   if (one.isOneOfRange === true || other.isOneOfRange === true) return false;
-  const isAll = ({ address }: PublishedPort) => address === null || address === '0.0.0.0';
-  return isAll(one) || isAll(other) || one.address === other.address;
+  const isWildcard = ({ address }: PublishedPort) => address === null || address === '0.0.0.0';
+  return isWildcard(one) || isWildcard(other) || one.address === other.address;
 }
 
-function portsAt({ yaml, at }: ComposeService) {
+function portsPosition({ yaml, at }: ComposeService) {
   return child(yaml, 'ports')?.at ?? at;
 }
 
-/** In a swarm, which the file may be for as well, a port leads to all of them. */
-function warnOfOwnPort(service: ComposeService, problems: Problems): void {
+/**
+ * Warns if several containers of one service publish the same host port. Not an error, because a swarm would
+ * route the port to all of them.
+ */
+function warnOfSharedPort(service: ComposeService, problems: Problems): void {
   const { name, count, ports } = service;
   const taken = ports.find(({ published, isOneOfRange }) => published !== null && isOneOfRange !== true);
   if (count < 2 || taken === undefined) return;
   const last = taken.published! + count - 1;
   addWarning(
     problems,
-    portsAt(service),
+    portsPosition(service),
     `docker compose up starts ${name}-1 alone: the others do not get port ${taken.published} of the host, which it has`,
     {
       found: `${taken.published}:${taken.target}`,
@@ -38,42 +47,48 @@ function warnOfOwnPort(service: ComposeService, problems: Problems): void {
   );
 }
 
-/** Docker listens at the address for the container, and the host has none that a container has. */
-function reportNoAddress(
+/**
+ * Reports a port published on a container's static address. Docker listens on the host, which does not have
+ * that address.
+ */
+function reportContainerAddress(
   service: ComposeService,
   services: readonly ComposeService[],
   problems: Problems,
 ): void {
   const fixed = new Set(services.flatMap(({ networks }) => networks.map(({ address }) => address)));
-  const lost = service.ports.find(({ address }) => address !== null && fixed.has(address));
-  if (lost === undefined) return;
-  const { address, published, target } = lost;
+  const invalid = service.ports.find(({ address }) => address !== null && fixed.has(address));
+  if (invalid === undefined) return;
+  const { address, published, target } = invalid;
   const text = `${service.name} does not start: Docker cannot publish a port at ${address}, an address of a container, which the host does not have`;
-  addError(problems, portsAt(service), text, {
+  addError(problems, portsPosition(service), text, {
     found: `${address}:${published ?? ''}:${target}`,
     expected: 'an address of the host, or none: then it is published at all of them',
     hint: `"${published ?? target}:${target}"`,
   });
 }
 
-/** `service` has a node: one that does not start is missing in every failover. */
+/**
+ * Checks the published ports of a service. Call it only for services that run a Redis server or Sentinel,
+ * whose absence affects every failover.
+ */
 export function reportUnpublishable(
   service: ComposeService,
   { services }: ComposeProject,
   problems: Problems,
 ): void {
-  if (isPlaced(service)) return;
-  reportNoAddress(service, services, problems);
-  warnOfOwnPort(service, problems);
-  const before = services.slice(
+  if (hasPlacement(service)) return;
+  reportContainerAddress(service, services, problems);
+  warnOfSharedPort(service, problems);
+  const earlier = services.slice(
     0,
     services.findIndex(({ name }) => name === service.name),
   );
-  for (const other of before) {
-    const taken = service.ports.find((port) => other.ports.some((each) => clash(each, port)));
-    if (taken === undefined || isPlaced(other)) continue;
+  for (const other of earlier) {
+    const taken = service.ports.find((port) => other.ports.some((each) => portsConflict(each, port)));
+    if (taken === undefined || hasPlacement(other)) continue;
     const text = `${service.name} does not start: port ${taken.published} of the host is taken by ${other.name}`;
-    addError(problems, portsAt(service), text, {
+    addError(problems, portsPosition(service), text, {
       found: `${taken.published}:${taken.target}`,
       expected: 'a port of the host for each container',
       hint: `publish another port, or none: other containers reach ${service.name} without`,

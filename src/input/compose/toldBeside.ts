@@ -1,47 +1,57 @@
-/** What the owner of a project writes down beside its files: how it is built and started. */
+/**
+ * Finds and reads hint files: the scripts, Makefiles, READMEs and CI files that show how a project is built
+ * and started.
+ */
 import { dirname, join, resolve } from 'node:path';
 import { listFolder, pathKind } from '../../util/parsing/source.ts';
 
-const TOLD_IN = /(?:\.sh|\.md|\.txt|\.bat|\.ps1|^makefile|^readme|^\.travis\.yml|^\.gitlab-ci\.yml)$/i;
+const HINT_FILE = /(?:\.sh|\.md|\.txt|\.bat|\.ps1|^makefile|^readme|^\.travis\.yml|^\.gitlab-ci\.yml)$/i;
 const DEPTH_MAX = 3;
 const FILES_MAX = 60;
 
 export function filesThatTell(folder: string, depth = 0): readonly string[] {
-  const isOurs = (name: string) => (!name.startsWith('.') || TOLD_IN.test(name)) && name !== 'node_modules';
-  const names = listFolder(folder).filter(isOurs);
+  const isSearched = (name: string) =>
+    (!name.startsWith('.') || HINT_FILE.test(name)) && name !== 'node_modules';
+  const names = listFolder(folder).filter(isSearched);
   const paths = names.map((name) => join(folder, name));
-  const own = paths.filter((path, place) => TOLD_IN.test(names[place]!) && pathKind(path) === 'file');
+  const files = paths.filter((path, index) => HINT_FILE.test(names[index]!) && pathKind(path) === 'file');
   const folders = depth === DEPTH_MAX ? [] : paths.filter((path) => pathKind(path) === 'folder');
-  return [...own, ...folders.flatMap((path) => filesThatTell(path, depth + 1))].slice(0, FILES_MAX);
+  return [...files, ...folders.flatMap((path) => filesThatTell(path, depth + 1))].slice(0, FILES_MAX);
 }
 
-/** The folders above, up to the one that is the repository; none: there is no repository so near. */
-function foldersAbove(folder: string): readonly string[] {
-  const above: string[] = [];
-  for (let at = resolve(folder); above.length <= DEPTH_MAX; at = dirname(at)) {
-    if (pathKind(join(at, '.git')) !== 'missing') return above;
-    above.push(dirname(at));
+/** The ancestor folders up to the repository root. Empty if no root is found within `DEPTH_MAX` levels. */
+function ancestorFolders(folder: string): readonly string[] {
+  const ancestors: string[] = [];
+  for (let at = resolve(folder); ancestors.length <= DEPTH_MAX; at = dirname(at)) {
+    if (pathKind(join(at, '.git')) !== 'missing') return ancestors;
+    ancestors.push(dirname(at));
   }
   return [];
 }
 
-/** Where it stands how the project in a folder is started: beside it, one folder below, or above. */
+/**
+ * The hint files that may show how the project in `folder` is started: in that folder, one level below it, or
+ * in its ancestors.
+ */
 export function startingFiles(folder: string): readonly string[] {
-  const above = foldersAbove(folder).flatMap((each) => filesThatTell(each, DEPTH_MAX));
-  return [...filesThatTell(folder, DEPTH_MAX - 1), ...above];
+  const inAncestors = ancestorFolders(folder).flatMap((each) => filesThatTell(each, DEPTH_MAX));
+  return [...filesThatTell(folder, DEPTH_MAX - 1), ...inAncestors];
 }
 
 export type Values = ReadonlyMap<string, string>;
 
-/** What a Makefile (`NAME := value`), a script (`NAME=value`) or the jobs of a service (`NAME: value`) set; the first one counts. */
+/**
+ * Extracts variable assignments from a Makefile (`NAME := value`), script (`NAME=value`) or CI file (`NAME:
+ * value`). The first assignment wins.
+ */
 export function valuesIn(text: string): Values {
-  const set = text.matchAll(
+  const assignments = text.matchAll(
     /^[ \t-]*(?:export[ \t]+)?(\w+)[ \t]*(?:[:?]?=|:)[ \t]*["']?([\w./:@-]+)["']?[ \t]*$/gm,
   );
-  return new Map([...set].reverse().map(([, name, value]) => [name!, value!]));
+  return new Map([...assignments].reverse().map(([, name, value]) => [name!, value!]));
 }
 
-/** With the values in place of `$(NAME)`, `${NAME}` and `$NAME`, as far as they are known. */
+/** Substitutes `$(NAME)`, `${NAME}` and `$NAME`, leaving unknown variables unchanged. */
 export function filledIn(text: string, values: Values): string {
   return text.replace(/\$(?:\((\w+)\)|\{(\w+)\}|(\w+))/g, (whole, ...names: (string | undefined)[]) => {
     return values.get(names.slice(0, 3).find((name) => name !== undefined)!) ?? whole;

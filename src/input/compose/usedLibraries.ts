@@ -1,4 +1,4 @@
-/** Which Redis clients the applications of a project use, as the files say that list what they are built from. */
+/** Detects the Redis client libraries of a project's applications from their dependency manifests. */
 import { join } from 'node:path';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import type { UsedLibrary } from '../../domain/deployment/deployment.ts';
@@ -6,7 +6,7 @@ import { pathKind, readText } from '../../util/parsing/source.ts';
 import type { ComposeService } from './project.ts';
 import type { Origin } from './readNodes.ts';
 
-/** A package → the library, by the name that the models have for it. */
+/** Pairs of a dependency pattern and the name of the matching client library model. */
 type Packages = readonly (readonly [RegExp, string])[];
 
 const PYTHON: Packages = [[/^\s*["']?redis(?![\w.-])/m, 'redis-py']];
@@ -16,7 +16,7 @@ const JAVA: Packages = [
   [/\borg\.redisson\b/, 'redisson'],
 ];
 
-const FILES: Readonly<Record<string, Packages>> = {
+const MANIFESTS: Readonly<Record<string, Packages>> = {
   'package.json': [
     [/"ioredis"\s*:/, 'ioredis'],
     [/"(?:redis|@redis\/client)"\s*:/, 'node-redis'],
@@ -31,7 +31,7 @@ const FILES: Readonly<Record<string, Packages>> = {
 };
 
 function librariesIn(folder: string): string[] {
-  return Object.entries(FILES).flatMap(([name, packages]) => {
+  return Object.entries(MANIFESTS).flatMap(([name, packages]) => {
     const file = join(folder, name);
     const opened = pathKind(file) === 'file' ? readText(file) : null;
     if (opened === null || 'error' in opened) return [];
@@ -39,23 +39,26 @@ function librariesIn(folder: string): string[] {
   });
 }
 
-/** The services that run no server and no Sentinel, though their images may be built in the same folder. */
+/**
+ * The services that run neither a Redis server nor a Sentinel, even if their images share a build folder with
+ * one that does.
+ */
 export function besideServers(
   services: readonly ComposeService[],
   origins: ReadonlyMap<string, Origin>,
 ): readonly ComposeService[] {
-  const own = new Set([...origins.values()].map(({ place }) => place.service.name));
-  return services.filter(({ name }) => !own.has(name));
+  const nodeServices = new Set([...origins.values()].map(({ place }) => place.service.name));
+  return services.filter(({ name }) => !nodeServices.has(name));
 }
 
-/** Each once, with the first service that uses it; those that are not modelled are left out. */
+/** Lists each modelled client library once, with the first service that uses it. */
 export function usedLibraries(services: readonly ComposeService[]): UsedLibrary[] {
-  const found = new Map<string, UsedLibrary>();
+  const byName = new Map<string, UsedLibrary>();
   for (const { name, build } of services) {
     for (const library of build === null ? [] : librariesIn(build.context)) {
-      if (!found.has(library) && findLibrary(library) !== null)
-        found.set(library, { library, service: name });
+      if (!byName.has(library) && findLibrary(library) !== null)
+        byName.set(library, { library, service: name });
     }
   }
-  return [...found.values()];
+  return [...byName.values()];
 }

@@ -1,4 +1,4 @@
-/** How the nodes of a project reach each other: what leads to whom, by name, address and published port. */
+/** Derives how the nodes of a compose project reach each other: by hostname, address and published port. */
 import { leadsBack } from '../../../models/network/address.ts';
 import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
@@ -13,95 +13,107 @@ import { isInside, toAddress, toNumber } from './reading/subnets.ts';
 export interface Placed {
   readonly node: string;
   readonly port: number;
-  readonly place: Place;
-  /** Where it says that it is, if it says so. */
+  readonly instance: Place;
+  /** The address that the node announces. Null if none is configured. */
   readonly announced: string | null;
 }
 
-function sharedBy(placed: readonly Placed[]): Wiring['shared'] {
+function sharedMachines(placed: readonly Placed[]): Wiring['shared'] {
   const machines = new Map<string, string[]>();
-  for (const { node, place } of placed) {
-    const machine = place.sharesWith ?? place.name;
+  for (const { node, instance } of placed) {
+    const machine = instance.sharesWith ?? instance.name;
     machines.set(machine, [...(machines.get(machine) ?? []), node]);
   }
   return new Map([...machines].filter(([machine, nodes]) => nodes.length > 1 || machine === HOST));
 }
 
-/** A host that is no container's is Docker's own: it leads to whoever listens there, or publishes the port. */
-function publishedAt(hosts: readonly string[], placed: readonly Placed[]): Wiring['published'] {
+/**
+ * Maps `host:port` to the node that publishes that port or listens on it with host networking. `hosts` are
+ * the names and addresses of the Docker host.
+ */
+function publishedEndpoints(hosts: readonly string[], placed: readonly Placed[]): Wiring['published'] {
   const published = new Map<string, string>();
-  // Who comes second to a port does not get it.
-  const take = (place: string, node: string) => {
-    if (!published.has(place)) published.set(place, node);
+  // The first node to claim a port keeps it.
+  const claim = (endpoint: string, node: string) => {
+    if (!published.has(endpoint)) published.set(endpoint, node);
   };
-  const takeAt = ({ node, port, place }: Placed, at: readonly string[]) => {
-    if (place.sharesWith === HOST) for (const host of at) take(`${host}:${port}`, node);
-    for (const each of place.service.ports) {
+  const claimPorts = ({ node, port, instance }: Placed, candidates: readonly string[]) => {
+    if (instance.sharesWith === HOST) for (const host of candidates) claim(`${host}:${port}`, node);
+    for (const each of instance.service.ports) {
       if (each.target !== port || each.published === null) continue;
-      const leads = (host: string) =>
+      const isPublishedOn = (host: string) =>
         each.address === null || each.address === '0.0.0.0' || each.address === host;
-      for (const host of at.filter(leads)) take(`${host}:${each.published}`, node);
+      for (const host of candidates.filter(isPublishedOn)) claim(`${host}:${each.published}`, node);
     }
   };
-  // Of several machines, each node is on the one whose address it announces.
+  // With several machines, a node is on the one whose address it announces, so those claims go first.
   for (const each of placed)
-    takeAt(
+    claimPorts(
       each,
       hosts.filter((host) => host === each.announced),
     );
-  for (const each of placed) takeAt(each, hosts);
+  for (const each of placed) claimPorts(each, hosts);
   return published;
 }
 
-/** A network of the project may be called `host`, and is not the host's for that. */
-function ownNetworks({ addresses }: Place): readonly string[] {
+/**
+ * The container's network names. A project network named `host` is renamed, because it is not the host
+ * network.
+ */
+function networkNamesOf({ addresses }: Place): readonly string[] {
   return [...addresses.keys()].map((name) => (name === HOST ? `project_${name}` : name));
 }
 
 function networksOf(placed: readonly Placed[]): Wiring['networks'] {
-  const own = placed.map(
-    ({ node, place }) => [node, place.sharesWith === HOST ? [HOST] : ownNetworks(place)] as const,
+  const byNode = placed.map(
+    ({ node, instance }) => [node, instance.sharesWith === HOST ? [HOST] : networkNamesOf(instance)] as const,
   );
-  const kinds = new Set(own.map(([, networks]) => [...networks].sort().join(' ')));
-  return kinds.size <= 1 ? new Map() : new Map(own);
+  const kinds = new Set(byNode.map(([, networks]) => [...networks].sort().join(' ')));
+  return kinds.size <= 1 ? new Map() : new Map(byNode);
 }
 
-/** A name that two services share stands for the first: what Docker's name server answers is no fixed order. */
+/**
+ * Maps hostnames to nodes. A hostname shared by two services resolves to the first, although Docker's DNS has
+ * no fixed order.
+ */
 function aliasesOf(placed: readonly Placed[], problems: Problems): Map<string, string> {
   const aliases = new Map<string, string>();
   const nodes = new Set(placed.map(({ node }) => node));
-  for (const { node, place } of placed) {
-    for (const name of place.names) {
+  for (const { node, instance } of placed) {
+    for (const name of instance.names) {
       const other = aliases.get(name);
       if (other === undefined && !nodes.has(name)) aliases.set(name, node);
       else if (
         other !== undefined &&
-        placed.find((each) => each.node === other)?.place.service !== place.service
+        placed.find((each) => each.node === other)?.instance.service !== instance.service
       ) {
-        addWarning(problems, place.service.at, `the name ${name} stands for ${other} already`, {
+        addWarning(problems, instance.service.at, `the name ${name} stands for ${other} already`, {
           found: name,
         });
       }
     }
   }
-  for (const { place } of placed) {
-    for (const [name, service] of place.service.links) {
-      const linked = placed.find((each) => each.place.service.name === service)?.node;
+  for (const { instance } of placed) {
+    for (const [name, service] of instance.service.links) {
+      const linked = placed.find((each) => each.instance.service.name === service)?.node;
       if (linked !== undefined && !nodes.has(name) && !aliases.has(name)) aliases.set(name, linked);
     }
   }
   return aliases;
 }
 
-/** Whether somebody wrote the address down, and no script found it out at the start. */
-function isWritten(address: string, files: readonly string[]): boolean {
+/** Whether the address is hard-coded in a file, as opposed to looked up by a script at startup. */
+function isHardCoded(address: string, files: readonly string[]): boolean {
   return [...new Set(files)].some((file) => {
     const opened = readText(file);
     return 'text' in opened && opened.text.includes(address);
   });
 }
 
-/** Fixed addresses, and those that somebody relies on. */
+/**
+ * Maps nodes to their static or referenced addresses. Warns of hard-coded addresses that depend on start
+ * order.
+ */
 function addressesOf(
   placed: readonly Placed[],
   hosts: ReadonlySet<string>,
@@ -110,41 +122,46 @@ function addressesOf(
   problems: Problems,
 ): Map<string, string> {
   const addresses = new Map<string, string>();
-  const byChance: { readonly node: string; readonly place: Place; readonly address: string }[] = [];
-  for (const { node, place } of placed) {
-    for (const { address, isCertain, isFixed } of place.addresses.values()) {
+  const orderDependent: { readonly node: string; readonly instance: Place; readonly address: string }[] = [];
+  for (const { node, instance } of placed) {
+    for (const { address, isCertain, isFixed } of instance.addresses.values()) {
       if (!isFixed && !hosts.has(address)) continue;
       if (addresses.has(node)) aliases.set(address, node);
       else addresses.set(node, address);
-      if (!isCertain && isWritten(address, files)) byChance.push({ node, place, address });
+      if (!isCertain && isHardCoded(address, files)) orderDependent.push({ node, instance, address });
     }
   }
-  const [first] = byChance;
+  const [first] = orderDependent;
   if (first !== undefined) {
-    const network = [...first.place.addresses.keys()][0];
-    const which = list(byChance.map(({ node, address }) => `${address} is ${node}`));
+    const network = [...first.instance.addresses.keys()][0];
+    const which = list(orderDependent.map(({ node, address }) => `${address} is ${node}`));
     const text = `${which} only by chance: Docker numbers containers in the order in which they start`;
-    addWarning(problems, first.place.service.at, text, {
-      hint: `networks: { ${network}: { ipv4_address: ${first.address} } }${byChance.length === 1 ? '' : ', and so for the others'}`,
+    addWarning(problems, first.instance.service.at, text, {
+      hint: `networks: { ${network}: { ipv4_address: ${first.address} } }${orderDependent.length === 1 ? '' : ', and so for the others'}`,
       rule: 'address-not-fixed',
     });
   }
   return addresses;
 }
 
-/** A name that is nearly that of a container, or a part of it, is a mistake, and no name of the host. */
-function isMistaken(host: string, places: ReadonlySet<string>): boolean {
+/**
+ * Whether an undotted hostname contains a service name or is part of one. It then counts as a typo, not as a
+ * name of the Docker host.
+ */
+function isMistypedService(host: string, serviceNames: ReadonlySet<string>): boolean {
   return (
     !host.includes('.') &&
-    [...places].some((name) => name !== '' && (host.includes(name) || name.split(/[-_]/).includes(host)))
+    [...serviceNames].some(
+      (name) => name !== '' && (host.includes(name) || name.split(/[-_]/).includes(host)),
+    )
   );
 }
 
 /**
- * Containers alone have addresses on a network of the project, but for the gateway, which is the host: nobody has one that is left. Others
- * may be on one that machines share.
+ * Whether `host` is an unassigned address on a project network. Only containers and the gateway (the Docker
+ * host) have addresses there, except on networks shared with physical machines.
  */
-function isVacant(
+function isUnassignedAddress(
   host: string,
   { networks }: ComposeProject,
   placed: readonly Placed[],
@@ -152,20 +169,28 @@ function isVacant(
 ): boolean {
   const prefix = /^\d+\.\d+\.\d+\.(?=\d+$)/.exec(host)?.[0];
   if (prefix === undefined || host === gateway) return false;
-  const isShared = (network: string) => networks.get(network)?.isOfMachines === true;
-  const isBesideContainers = placed.some(({ place }) =>
-    [...place.addresses].some(([network, { address }]) => !isShared(network) && address.startsWith(prefix)),
+  const isShared = (network: string) => networks.get(network)?.isPhysical === true;
+  const isInContainerRange = placed.some(({ instance }) =>
+    [...instance.addresses].some(
+      ([network, { address }]) => !isShared(network) && address.startsWith(prefix),
+    ),
   );
-  return isBesideContainers || [...networks.values()].some((network) => isOnChosen(host, network));
+  return isInContainerRange || [...networks.values()].some((network) => isInExplicitSubnet(host, network));
 }
 
-/** Of a subnet that the file chooses. */
-function isOnChosen(host: string, { subnet, gateway, isExternal, isOfMachines }: ComposeNetwork): boolean {
-  if (subnet === null || isExternal || isOfMachines || !isInside(host, subnet)) return false;
+/** Whether `host` is a non-gateway address in an explicit subnet that only this project uses. */
+function isInExplicitSubnet(
+  host: string,
+  { subnet, gateway, isExternal, isPhysical }: ComposeNetwork,
+): boolean {
+  if (subnet === null || isExternal || isPhysical || !isInside(host, subnet)) return false;
   return host !== (gateway ?? toAddress(toNumber(subnet.split('/')[0]!) + 1));
 }
 
-/** `hosts`: what the configurations name; `files`: those in which people wrote that. */
+/**
+ * Computes the aliases, addresses and wiring. `hosts` are the hosts that configurations refer to; `files` are
+ * searched for hard-coded addresses.
+ */
 export function wiringOf(
   project: ComposeProject,
   placed: readonly Placed[],
@@ -176,28 +201,29 @@ export function wiringOf(
   const aliases = aliasesOf(placed, problems);
   const addresses = addressesOf(placed, hosts, aliases, files, problems);
   const known = new Set([
-    ...placed.flatMap(({ node, place }) => [node, ...place.names]),
+    ...placed.flatMap(({ node, instance }) => [node, ...instance.names]),
     ...addresses.values(),
     ...aliases.keys(),
   ]);
   const services = new Set(project.services.map(({ name }) => name));
   const [subnet = '172.18.0.0/16'] = subnetsOf(project).values();
   const gateway = subnet.replace(/\d+\/\d+$/, '1');
-  const ofHost = [...hosts].filter(
+  const dockerHostNames = [...hosts].filter(
     (host) =>
       !known.has(host) &&
       !leadsBack(host) &&
-      !isMistaken(host, services) &&
-      !isVacant(host, project, placed, gateway),
+      !isMistypedService(host, services) &&
+      !isUnassignedAddress(host, project, placed, gateway),
   );
-  // Who comes by way of the host is seen at the gateway, which is the host: its ports lead on from there, too.
-  const byHost = ofHost.length === 0 ? [] : [...new Set([...ofHost, gateway])];
+  // Connections through the Docker host appear to come from the gateway, so published ports are reachable at
+  // that address too.
+  const dockerHostAddresses = dockerHostNames.length === 0 ? [] : [...new Set([...dockerHostNames, gateway])];
   return {
     aliases,
     addresses,
     wiring: {
-      shared: sharedBy(placed),
-      published: publishedAt(byHost, placed),
+      shared: sharedMachines(placed),
+      published: publishedEndpoints(dockerHostAddresses, placed),
       gateway,
       networks: networksOf(placed),
     },

@@ -1,4 +1,4 @@
-/** A folder of redis.conf and sentinel.conf files → the nodes of a deployment, each file one. */
+/** Reads a folder of redis.conf and sentinel.conf files as a deployment with one node per file. */
 import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
@@ -12,13 +12,13 @@ import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
 import { segmentPattern } from '../docker/serverFiles.ts';
 import { draftOf } from './onMachines.ts';
 
-/** So long systemd waits for a service to stop. */
+/** Nodes are assumed to run under systemd, whose default stop timeout is 90 s. */
 const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
 
 interface ConfFile {
   readonly path: string;
   readonly text: string;
-  /** Below the folder that is read; empty: in it. */
+  /** The subfolder that holds the file. Empty for the root folder. */
   readonly folder: string;
 }
 
@@ -31,55 +31,61 @@ function filesIn(root: string, folder: string): readonly ConfFile[] {
   });
 }
 
-function wordsOf({ text }: ConfFile, index: number): readonly string[] {
+function tokensAt({ text }: ConfFile, index: number): readonly string[] {
   const lines = text.split('\n').map((line) => line.trim().split(/\s+/));
   return lines
     .filter(([first]) => first !== '' && !first!.startsWith('#'))
     .map((words) => words[index] ?? '');
 }
 
-/** Other programs have .conf files too. */
+/** Classifies a .conf file by its directives and name. Null if it belongs to another program. */
 function kindOf(file: ConfFile): 'redis' | 'sentinel' | null {
-  const directives = wordsOf(file, 0).map((word) => word.toLowerCase());
+  const directives = tokensAt(file, 0).map((word) => word.toLowerCase());
   const name = basename(file.path);
   if (directives.includes('sentinel') || /sentinel/i.test(name)) return 'sentinel';
   const isRedis = directives.every((word) => word === 'include' || canonicalDirective(word) !== null);
   return (isRedis && directives.length > 0) || /redis|valkey|^\d+\.conf$/i.test(name) ? 'redis' : null;
 }
 
-/** A file that others were made from. */
+/** Matches the names of templates and backups, such as `redis.default.conf`. */
 const TEMPLATE = /(?:^|[-_.])(?:default|example|sample|template|orig|bak)(?=[-_.])/i;
 
-/** The files of nodes: not those that they include, nor those that they were made from. */
+/**
+ * The .conf files that define nodes. Excludes included files, and templates if a real file of the same kind
+ * exists.
+ */
 function nodeFiles(root: string): readonly ConfFile[] {
   const folders = listFolder(root).filter(
     (name) => !name.startsWith('.') && name !== 'node_modules' && pathKind(join(root, name)) === 'folder',
   );
   const files = ['', ...folders].flatMap((folder) => filesIn(root, folder));
   const included = files.flatMap((file) => {
-    const directives = wordsOf(file, 0);
-    return wordsOf(file, 1).filter((_, index) => directives[index]!.toLowerCase() === 'include');
+    const directives = tokensAt(file, 0);
+    return tokensAt(file, 1).filter((_, index) => directives[index]!.toLowerCase() === 'include');
   });
   const patterns = included.map((path) => segmentPattern(basename(path.replace(/^["']|["']$/g, ''))));
-  const found = files.filter(
+  const candidates = files.filter(
     (file) => kindOf(file) !== null && !patterns.some((pattern) => pattern.test(basename(file.path))),
   );
   const isTemplate = ({ path }: ConfFile) => TEMPLATE.test(basename(path));
-  return found.filter(
+  return candidates.filter(
     (file) =>
-      !isTemplate(file) || !found.some((other) => !isTemplate(other) && kindOf(other) === kindOf(file)),
+      !isTemplate(file) || !candidates.some((other) => !isTemplate(other) && kindOf(other) === kindOf(file)),
   );
 }
 
-/** An absolute path is one of the machine that the file comes from: here its file lies beside. */
+/**
+ * Resolves includes relative to `file`. An absolute path refers to the original machine, so its base name is
+ * looked up next to `file`.
+ */
 function viewFrom(file: string): FileView {
   const folder = dirname(file);
-  const here = (path: string) => join(folder, path.startsWith('/') ? basename(path) : path);
+  const localPath = (path: string) => join(folder, path.startsWith('/') ? basename(path) : path);
   return {
-    open: (path) => readText(path === file ? file : here(path)),
+    open: (path) => readText(path === file ? file : localPath(path)),
     expand: (pattern) => {
       const matches = segmentPattern(basename(pattern));
-      const within = dirname(here(pattern));
+      const within = dirname(localPath(pattern));
       return listFolder(within)
         .filter((name) => matches.test(name))
         .map((name) => join(dirname(pattern), name));
@@ -87,7 +93,10 @@ function viewFrom(file: string): FileView {
   };
 }
 
-/** The file's name without its ending, or that of the folder which it has for itself. */
+/**
+ * The node name: the file name without `.conf`. In a subfolder it is the folder's name, plus the file name if
+ * the folder has several nodes.
+ */
 function nameOf({ path, folder }: ConfFile, files: readonly ConfFile[]): string {
   const stem = basename(path, '.conf');
   if (folder === '') return stem;
@@ -107,7 +116,9 @@ function readSentinel(path: string, name: string, problems: Problems): SentinelD
   return { node: { kind: 'sentinel', name, config, ...RUN_BY_SYSTEMD, at: startOf(path) }, places };
 }
 
-/** Null: there are no such files. */
+/**
+ * Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files.
+ */
 export function readConfFolder(root: string, hosts: Hosts, problems: Problems): DeploymentDraft | null {
   const files = nodeFiles(root);
   if (files.length === 0) return null;

@@ -1,4 +1,7 @@
-/** On which machines the nodes of a folder of configuration files run: where they are said to, else where their lines put them. */
+/**
+ * Assigns the nodes of a configuration folder to machines, using `--hosts` if given and otherwise the
+ * addresses in the files.
+ */
 
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../models/network/address.ts';
@@ -7,7 +10,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, type Problems, startOf } from '../../util/parsing/problems.ts';
 
-/** A host and a port that a line names. */
+/** A reference to a host and port in a configuration line. */
 export interface Mention {
   readonly host: string;
   readonly port: number;
@@ -18,12 +21,15 @@ export interface Mention {
 
 export interface ConfNode {
   readonly name: string;
-  /** The folder that its file is alone in, or shares with what runs beside it; its own name where there is none. */
+  /**
+   * The subfolder of the node's file; nodes in one subfolder share a machine. For a file in the root folder,
+   * the node's name.
+   */
   readonly folder: string;
   readonly file: string;
   readonly port: number;
   readonly role: 'master' | 'replica' | 'sentinel';
-  /** The address that it announces or listens on. */
+  /** The address that the node announces or binds. Null if unknown. */
   readonly address: string | null;
   readonly mentions: readonly Mention[];
 }
@@ -35,81 +41,93 @@ export interface ConfMachine {
 
 export interface Placement {
   readonly machines: readonly ConfMachine[];
-  /** Further names and addresses → the node that they lead to. */
+  /** Maps additional hostnames and addresses to node names. */
   readonly aliases: ReadonlyMap<string, string>;
 }
 
-interface Placing {
+interface PlacementState {
   readonly machines: ConfMachine[];
   readonly aliases: Map<string, string>;
   readonly problems: Problems;
-  /** Masters without a file. */
-  readonly missed: Set<string>;
+  /** The masters (`host:port`) already reported as missing or ambiguous. */
+  readonly reported: Set<string>;
 }
 
-/** Two machines are one, unless they have different hosts. */
-function join({ machines }: Placing, one: ConfMachine, other: ConfMachine): void {
+/** Merges `other` into `one`, unless they have different hosts. */
+function mergeMachines({ machines }: PlacementState, one: ConfMachine, other: ConfMachine): void {
   if (one === other || (one.host !== null && other.host !== null && one.host !== other.host)) return;
   one.host ??= other.host;
   one.nodes.push(...other.nodes);
   machines.splice(machines.indexOf(other), 1);
 }
 
-function joinAlike(placing: Placing, isAlike: (one: ConfMachine, other: ConfMachine) => boolean): void {
-  for (const one of [...placing.machines]) {
-    const alike = placing.machines.find((other) => isAlike(other, one));
-    if (alike !== undefined && placing.machines.includes(one)) join(placing, alike, one);
+function mergeMatching(
+  state: PlacementState,
+  isMatch: (one: ConfMachine, other: ConfMachine) => boolean,
+): void {
+  for (const one of [...state.machines]) {
+    const match = state.machines.find((other) => isMatch(other, one));
+    if (match !== undefined && state.machines.includes(one)) mergeMachines(state, match, one);
   }
 }
 
-/** The servers that may be meant by a line: masters, if there are any; none follows itself. */
+/**
+ * The machines whose server a reference may point to. A reference to a master prefers masters and excludes
+ * replicas of that same address.
+ */
 function serversFor(
   machines: readonly ConfMachine[],
   { host, port, isMaster }: Mention,
 ): readonly ConfMachine[] {
-  const follows = ({ mentions }: ConfNode) =>
-    mentions.some((mention) => mention.host === host && mention.port === port);
-  const having = (role: ConfNode['role']) =>
+  const replicatesFromTarget = ({ mentions }: ConfNode) =>
+    mentions.some((reference) => reference.host === host && reference.port === port);
+  const machinesWithRole = (role: ConfNode['role']) =>
     machines.filter(({ nodes }) =>
-      nodes.some((node) => node.port === port && node.role === role && !(isMaster && follows(node))),
+      nodes.some(
+        (node) => node.port === port && node.role === role && !(isMaster && replicatesFromTarget(node)),
+      ),
     );
-  const masters = having('master');
-  return isMaster && masters.length > 0 ? masters : having('replica');
+  const masters = machinesWithRole('master');
+  return isMaster && masters.length > 0 ? masters : machinesWithRole('replica');
 }
 
 function nodeAt({ nodes }: ConfMachine, port: number): ConfNode | undefined {
   return nodes.find((node) => node.port === port && node.role !== 'sentinel');
 }
 
-function listed(machines: readonly ConfMachine[]): string {
+function formatNodes(machines: readonly ConfMachine[]): string {
   return machines
     .flatMap(({ nodes }) => nodes)
     .map(({ name, port }) => `${name} (port ${port})`)
     .join(', ');
 }
 
-/** `found` are the machines that it may be. One master is missed once, whoever names it. */
-function reportUnclear(placing: Placing, mention: Mention, found: readonly ConfMachine[]): void {
-  const { host, port, at, line } = mention;
-  const place = `${host}:${port}`;
-  if (placing.missed.has(place)) return;
-  placing.missed.add(place);
-  const expected = `one configuration file of the server at ${place}`;
-  if (found.length === 0) {
-    const message = `no file is that of the master ${place}; there are ${listed(placing.machines)}`;
-    addError(placing.problems, at, message, { found: line, expected, hint: 'add its file to the folder' });
+/** Reports a master that matches no file or several (`candidates`), once per address. */
+function reportUnresolvedMaster(
+  state: PlacementState,
+  reference: Mention,
+  candidates: readonly ConfMachine[],
+): void {
+  const { host, port, at, line } = reference;
+  const endpoint = `${host}:${port}`;
+  if (state.reported.has(endpoint)) return;
+  state.reported.add(endpoint);
+  const expected = `one configuration file of the server at ${endpoint}`;
+  if (candidates.length === 0) {
+    const message = `no file is that of the master ${endpoint}; there are ${formatNodes(state.machines)}`;
+    addError(state.problems, at, message, { found: line, expected, hint: 'add its file to the folder' });
     return;
   }
   const address = isLoopback(host) ? 'ADDRESS' : host;
-  addError(placing.problems, at, `the master ${place} may be any of ${listed(found)}`, {
+  addError(state.problems, at, `the master ${endpoint} may be any of ${formatNodes(candidates)}`, {
     found: line,
     expected,
-    hint: `say which: --hosts ${nodeAt(found[0]!, port)!.name}=${address}`,
+    hint: `say which: --hosts ${nodeAt(candidates[0]!, port)!.name}=${address}`,
   });
 }
 
-/** Whether it is clear already which node a line means. */
-function isKnown({ machines, aliases }: Placing, { host, port }: Mention): boolean {
+/** Whether a reference already resolves to a node. */
+function isKnown({ machines, aliases }: PlacementState, { host, port }: Mention): boolean {
   return (
     aliases.has(host) ||
     machines.some(
@@ -120,30 +138,30 @@ function isKnown({ machines, aliases }: Placing, { host, port }: Mention): boole
   );
 }
 
-/** A host that no node is known to have is that of the one server that it can be. */
-function placeMentioned(placing: Placing, mention: Mention): void {
-  if (isKnown(placing, mention)) return;
-  const { host, port, isMaster } = mention;
-  const all = serversFor(placing.machines, mention);
+/** Assigns an unknown host to the only server that it can refer to. */
+function placeReferencedHost(state: PlacementState, reference: Mention): void {
+  if (isKnown(state, reference)) return;
+  const { host, port, isMaster } = reference;
+  const all = serversFor(state.machines, reference);
   const free = all.filter((machine) => machine.host === null);
-  // Of several replicas that look alike any may be the first.
+  // Indistinguishable replicas are interchangeable, so take the first.
   if (free.length === 1 || (free.length > 0 && !isMaster)) {
     free[0]!.host = host;
     return;
   }
   const [only] = all;
-  const isOtherName = all.length === 1 && isIP(only!.host ?? '') !== isIP(host);
-  if (isOtherName) placing.aliases.set(host, nodeAt(only!, port)!.name);
-  else if (isMaster) reportUnclear(placing, mention, free);
+  const isAlias = all.length === 1 && isIP(only!.host ?? '') !== isIP(host);
+  if (isAlias) state.aliases.set(host, nodeAt(only!, port)!.name);
+  else if (isMaster) reportUnresolvedMaster(state, reference, free);
 }
 
-/** Who names 127.0.0.1 runs beside the server that listens there. */
-function placeBeside(placing: Placing, node: ConfNode, mention: Mention): void {
-  const own = placing.machines.find(({ nodes }) => nodes.includes(node))!;
-  if (nodeAt(own, mention.port) !== undefined) return;
-  const others = serversFor(placing.machines, mention);
-  if (others.length === 1) join(placing, others[0]!, own);
-  else reportUnclear(placing, mention, others);
+/** Puts a node that refers to a loopback address on the machine of the server with that port. */
+function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: Mention): void {
+  const ownMachine = state.machines.find(({ nodes }) => nodes.includes(node))!;
+  if (nodeAt(ownMachine, reference.port) !== undefined) return;
+  const others = serversFor(state.machines, reference);
+  if (others.length === 1) mergeMachines(state, others[0]!, ownMachine);
+  else reportUnresolvedMaster(state, reference, others);
 }
 
 function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, problems: Problems): void {
@@ -158,7 +176,7 @@ function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, pr
   }
 }
 
-function checkPorts({ machines, problems }: Placing): void {
+function checkPorts({ machines, problems }: PlacementState): void {
   for (const { host, nodes } of machines) {
     for (const [index, node] of nodes.entries()) {
       const other = nodes.slice(0, index).find(({ port }) => port === node.port);
@@ -177,16 +195,16 @@ function checkPorts({ machines, problems }: Placing): void {
   }
 }
 
-/** Says what was guessed. */
-function tellPlaces({ machines, problems }: Placing, hosts: Hosts, folder: string): void {
+/** Adds a note that lists the inferred placement. */
+function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, folder: string): void {
   const nodes = machines.flatMap((machine) => machine.nodes);
   const guessed = nodes.filter((node) => !hosts.has(node.name) && !hosts.has(node.folder));
   if (guessed.length === 0) return;
-  const namesOn = (found: readonly ConfMachine[]) =>
-    found.flatMap((machine) => machine.nodes.map(({ name }) => name)).join(', ');
+  const namesOn = (group: readonly ConfMachine[]) =>
+    group.flatMap((machine) => machine.nodes.map(({ name }) => name)).join(', ');
   const isAlone = ({ host, nodes }: ConfMachine) => host === null && nodes.length === 1;
   const alone = machines.filter(isAlone);
-  const places = [
+  const descriptions = [
     ...machines
       .filter((machine) => !isAlone(machine))
       .map((machine) => `${namesOn([machine])} on ${machine.host ?? 'one machine'}`),
@@ -194,7 +212,7 @@ function tellPlaces({ machines, problems }: Placing, hosts: Hosts, folder: strin
       ? []
       : [`${namesOn(alone)} on ${alone.length === 1 ? 'a machine of its own' : 'machines of their own'}`]),
   ];
-  addNote(problems, startOf(folder), `guessed from the files: ${places.join('; ')}`, {
+  addNote(problems, startOf(folder), `guessed from the files: ${descriptions.join('; ')}`, {
     hint: `if that is wrong: --hosts ${guessed[0]!.name}=ADDRESS,...`,
   });
 }
@@ -210,19 +228,21 @@ export function placeNodes(
     host: hosts.get(node.name) ?? hosts.get(node.folder) ?? node.address,
     nodes: [node],
   }));
-  const placing: Placing = { machines, aliases: new Map(), problems, missed: new Set() };
-  joinAlike(placing, (one, other) => one.nodes[0]!.folder === other.nodes[0]!.folder);
+  const state: PlacementState = { machines, aliases: new Map(), problems, reported: new Set() };
+  mergeMatching(state, (one, other) => one.nodes[0]!.folder === other.nodes[0]!.folder);
   const mentions = nodes.flatMap((node) => node.mentions);
   for (const isMaster of [true, false]) {
-    const remote = mentions.filter((mention) => mention.isMaster === isMaster && !isLoopback(mention.host));
-    for (const mention of remote) placeMentioned(placing, mention);
+    const remote = mentions.filter(
+      (reference) => reference.isMaster === isMaster && !isLoopback(reference.host),
+    );
+    for (const reference of remote) placeReferencedHost(state, reference);
   }
-  joinAlike(placing, (one, other) => one.host !== null && one.host === other.host);
+  mergeMatching(state, (one, other) => one.host !== null && one.host === other.host);
   for (const node of nodes) {
-    const own = node.mentions.find(({ host, isMaster }) => isMaster && isLoopback(host));
-    if (own !== undefined) placeBeside(placing, node, own);
+    const localMaster = node.mentions.find(({ host, isMaster }) => isMaster && isLoopback(host));
+    if (localMaster !== undefined) placeWithLocalMaster(state, node, localMaster);
   }
-  checkPorts(placing);
-  tellPlaces(placing, hosts, folder);
-  return placing;
+  checkPorts(state);
+  notePlacement(state, hosts, folder);
+  return state;
 }

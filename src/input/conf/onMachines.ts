@@ -1,4 +1,7 @@
-/** Nodes whose machines have to be found out → a deployment: on which of them each runs, and who reaches whom. */
+/**
+ * Builds a deployment draft from nodes whose machines are unknown, by inferring where each runs and how they
+ * reach each other.
+ */
 import { isLoopback } from '../../../models/network/address.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { FLAT, type Wiring } from '../../domain/deployment/deployment.ts';
@@ -7,68 +10,73 @@ import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { type ConfMachine, type ConfNode, type Mention, placeNodes } from './confHosts.ts';
 
-/** A node, and the folder that it shares with what runs beside it. */
+/** A node and its folder. Nodes in the same folder run on the same machine. */
 export interface Found {
   readonly draft: RedisDraft | SentinelDraft;
   readonly folder: string;
-  /** Addresses of servers that somebody else names. */
+  /** Server addresses from outside the node's configuration, such as an application's environment. */
   readonly mentions?: readonly Mention[];
 }
 
-type Node = (RedisDraft | SentinelDraft) & { readonly place: ConfNode };
+type DescribedNode = (RedisDraft | SentinelDraft) & { readonly place: ConfNode };
 
-/** The first address that others can reach. */
-function boundTo(line: ConfLine | undefined): string | null {
+/** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
+function bindAddressOf(line: ConfLine | undefined): string | null {
   const addresses = line?.words.slice(1).map(({ text }) => text.replace(/^-/, '')) ?? [];
   return addresses.find((address) => !isLoopback(address) && !/^(0\.0\.0\.0|::|\*|)$/.test(address)) ?? null;
 }
 
-function mention(
+function referenceTo(
   { host, port }: { readonly host: string; readonly port: number },
   isMaster: boolean,
-  place: ConfLine,
+  line: ConfLine,
 ): Mention {
-  const word = place.words.find(({ text }) => text === host) ?? place.words[0]!;
-  return { host, port, isMaster, at: { ...place.at, column: word.column }, line: place.text };
+  const word = line.words.find(({ text }) => text === host) ?? line.words[0]!;
+  return { host, port, isMaster, at: { ...line.at, column: word.column }, line: line.text };
 }
 
-function withPlace({ draft, folder, mentions: others = [] }: Found): Node {
+function describeNode({ draft, folder, mentions: others = [] }: Found): DescribedNode {
   const { node, places } = draft;
   const { name, at } = node;
-  const bound = boundTo(places.get('bind'));
+  const bound = bindAddressOf(places.get('bind'));
   if (node.kind === 'redis') {
     const { port, replicaof, replicaAnnounceIp } = node.config;
-    const own = replicaof === null ? [] : [mention(replicaof, true, places.get('replicaof')!)];
+    const fromConfig = replicaof === null ? [] : [referenceTo(replicaof, true, places.get('replicaof')!)];
     const role = replicaof === null ? 'master' : 'replica';
     const address = replicaAnnounceIp || bound;
-    const mentions = [...own, ...others];
+    const mentions = [...fromConfig, ...others];
     return { node, places, place: { name, folder, file: at.file, port, role, address, mentions } };
   }
   const { port, announceIp, masters } = node.config;
-  const own = masters.flatMap((master) => {
+  const fromConfig = masters.flatMap((master) => {
     const line = places.get(master.name)!;
-    return [mention(master, true, line), ...master.knownReplicas.map((each) => mention(each, false, line))];
+    return [
+      referenceTo(master, true, line),
+      ...master.knownReplicas.map((each) => referenceTo(each, false, line)),
+    ];
   });
   const address = announceIp || bound;
-  const mentions = [...own, ...others];
+  const mentions = [...fromConfig, ...others];
   return { node, places, place: { name, folder, file: at.file, port, role: 'sentinel', address, mentions } };
 }
 
-/** Sentinels that have met noted where the others are. */
-function withNotedAddress(each: Node, all: readonly Node[]): Node {
+/** Fills in a Sentinel's unknown address from the `known-sentinel` line that a peer has for its id. */
+function withAddressFromPeers(each: DescribedNode, all: readonly DescribedNode[]): DescribedNode {
   const { node, place } = each;
   if (node.kind !== 'sentinel' || node.config.myId === '' || place.address !== null) return each;
-  const noted = all.flatMap((other) =>
+  const peers = all.flatMap((other) =>
     other.node.kind === 'sentinel'
       ? other.node.config.masters.flatMap((master) => master.knownSentinels)
       : [],
   );
-  const own = noted.find(({ runId }) => runId === node.config.myId);
-  return own === undefined ? each : { ...each, place: { ...place, address: own.host } };
+  const self = peers.find(({ runId }) => runId === node.config.myId);
+  return self === undefined ? each : { ...each, place: { ...place, address: self.host } };
 }
 
-/** A machine with several nodes is called after their folder, or its address. */
-function sharedBy(machines: readonly ConfMachine[]): Wiring['shared'] {
+/**
+ * Groups the nodes that share a machine. The machine is named after their common folder, or else its host.
+ */
+function sharedMachines(machines: readonly ConfMachine[]): Wiring['shared'] {
   return new Map(
     machines
       .filter(({ nodes }) => nodes.length > 1)
@@ -80,15 +88,15 @@ function sharedBy(machines: readonly ConfMachine[]): Wiring['shared'] {
   );
 }
 
-/** `root`: the folder that all of them were found in. */
+/** Places the nodes on machines and builds the draft. `root` is the folder in which they were found. */
 export function draftOf(
   root: string,
-  found: readonly Found[],
+  unplaced: readonly Found[],
   hosts: Hosts,
   problems: Problems,
 ): DeploymentDraft {
-  const read = found.map(withPlace);
-  const nodes = read.map((node) => withNotedAddress(node, read));
+  const described = unplaced.map(describeNode);
+  const nodes = described.map((node) => withAddressFromPeers(node, described));
   const { machines, aliases } = placeNodes(
     nodes.map(({ place }) => place),
     hosts,
@@ -101,14 +109,14 @@ export function draftOf(
   const isAddress = (host: string) => /^[\d.]+$/.test(host);
   return {
     file: root,
-    redis: nodes.filter((node): node is RedisDraft & Node => node.node.kind === 'redis'),
-    sentinels: nodes.filter((node): node is SentinelDraft & Node => node.node.kind === 'sentinel'),
+    redis: nodes.filter((node): node is RedisDraft & DescribedNode => node.node.kind === 'redis'),
+    sentinels: nodes.filter((node): node is SentinelDraft & DescribedNode => node.node.kind === 'sentinel'),
     aliases: new Map([
       ...aliases,
       ...placed.filter(([, host]) => !isAddress(host)).map(([name, host]) => [host, name] as const),
     ]),
     addresses: new Map(placed.filter(([, host]) => isAddress(host))),
-    wiring: { ...FLAT, shared: sharedBy(machines) },
+    wiring: { ...FLAT, shared: sharedMachines(machines) },
     problems,
   };
 }

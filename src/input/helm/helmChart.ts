@@ -1,8 +1,8 @@
-/** Facts about the Helm chart bitnami/redis: what its values are when nobody sets them, and which of them are not followed. */
+/** Facts about the bitnami/redis Helm chart: its default values, and the values that are not simulated. */
 
 export const CHART = 'bitnami/redis 23.1.1';
 
-/** Of the values that count for a cluster with Sentinels. */
+/** Defaults of the chart values that affect a Sentinel deployment. */
 const DEFAULTS = {
   architecture: 'replication',
   namespaceOverride: 'default',
@@ -31,17 +31,20 @@ export function defaultOf(name: ValueName): string {
   return DEFAULTS[name];
 }
 
-/** Commands that no server of the chart knows. */
+/** Commands that the chart disables by default. */
 export const DISABLED_COMMANDS = ['FLUSHDB', 'FLUSHALL'];
 
-/** What is always otherwise than in Kubernetes. */
+/** Ways in which the simulation always differs from Kubernetes. */
 export const DIFFERENCES = [
   'a server that crashes stays down until it is started, where Kubernetes starts it at once',
   'an old master comes back as a master until the Sentinels demote it, where the chart asks them first',
   'a master is stopped without a failover before, where the chart makes one',
 ];
 
-/** Value → what the simulation does in its stead when it is set to something, or to `false`; and the rule that it is a case of. */
+/**
+ * Chart values that are not simulated. Each row has the value's path, the condition that triggers a note, the
+ * simulated behaviour, and an optional lint rule id.
+ */
 export const NOT_FOLLOWED: readonly (readonly [
   path: string,
   when: 'set' | 'false',

@@ -1,4 +1,7 @@
-/** The values of the Helm chart bitnami/redis with Sentinels → its pods, each with a server and a Sentinel. */
+/**
+ * Reads the values of the bitnami/redis Helm chart as a deployment of pods, each with a Redis server and a
+ * Sentinel.
+ */
 import { dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
@@ -29,27 +32,27 @@ import {
   type ValueName,
 } from './helmChart.ts';
 
-/** Of the release that `helm install redis` makes. */
+/** The assumed release name, as in `helm install redis`. */
 const RELEASE = 'redis';
-/** The chart draws a password when none is given. */
-const DRAWN_PASSWORD = 'drawn-by-the-chart';
+/** Placeholder for the random password that the chart generates if none is given. */
+const GENERATED_PASSWORD = 'drawn-by-the-chart';
 const NODES_MAX = 50;
-/** As bitnami's charts call themselves. */
-const OWN_NAMES = ['redis', 'valkey'];
+/** The `name` values in Chart.yaml of the supported Bitnami charts. */
+const SUPPORTED_CHARTS = ['redis', 'valkey'];
 
 interface Chart {
   readonly values: YamlNode;
-  /** The key that the values of a chart within another one stand under. */
+  /** The chart name: for a subchart, the key under which its values are nested. */
   readonly name: string;
 }
 
-interface Reading {
+interface ChartContext {
   readonly file: string;
   readonly chart: Chart;
   readonly problems: Problems;
-  /** The host name of a pod. */
+  /** The hostname of a pod, or its address if `useHostnames` is off. */
   readonly hostOf: (index: number) => string;
-  /** Null: clients need none. */
+  /** Null if authentication is disabled. */
   readonly password: string | null;
 }
 
@@ -64,7 +67,7 @@ function chartIn(root: YamlNode): Chart | null {
   return inner === undefined ? null : { values: inner[1].value, name: inner[0] };
 }
 
-/** Values of the chart, alone or among those of the chart that contains it. */
+/** Whether a YAML document holds the chart's values, at the top level or as a subchart. */
 export function isHelmValues(root: YamlNode): boolean {
   return chartIn(root) !== null;
 }
@@ -73,7 +76,7 @@ function valueAt(node: YamlNode, path: string): YamlNode | undefined {
   return path.split('.').reduce<YamlNode | undefined>(child, node);
 }
 
-/** Empty where there is none. */
+/** The text of a scalar. Empty for any other node. */
 function textOf(value: YamlNode | undefined): string {
   return value?.kind === 'scalar' ? value.text : '';
 }
@@ -82,7 +85,7 @@ function textAt(node: YamlNode, path: string): string {
   return textOf(valueAt(node, path));
 }
 
-/** The texts of a list. */
+/** The texts of the list at `path`. */
 function textsAt(node: YamlNode, path: string): readonly string[] {
   return itemsOf(valueAt(node, path)).map(textOf);
 }
@@ -96,22 +99,27 @@ function isOn(chart: Chart, name: ValueName): boolean {
   return get(chart, name) === 'true';
 }
 
-function placeOf({ chart, file }: Reading, path: string): Position {
+function positionOf({ chart, file }: ChartContext, path: string): Position {
   return valueAt(chart.values, path)?.at ?? startOf(file);
 }
 
-/** A line that the chart writes; `path` is the value that it comes from. */
-function written(reading: Reading, text: string, path = ''): readonly ConfLine[] {
-  const line = parseLine(text, placeOf(reading, path), reading.problems);
+/**
+ * Parses a configuration line that the chart generates. `path` is the chart value that diagnostics point to.
+ */
+function generatedLine(context: ChartContext, text: string, path = ''): readonly ConfLine[] {
+  const line = parseLine(text, positionOf(context, path), context.problems);
   return line === null ? [] : [line];
 }
 
-/** Lines of the user's, in which the chart would fill in templates. */
-function ownLines(reading: Reading, name: ValueName): readonly ConfLine[] {
-  const { problems, file } = reading;
-  const at = placeOf(reading, name);
+/**
+ * Parses the user's configuration lines in a chart value. Lines with Helm templates are dropped with a
+ * warning.
+ */
+function userLines(context: ChartContext, name: ValueName): readonly ConfLine[] {
+  const { problems, file } = context;
+  const at = positionOf(context, name);
   const origins = new Origins([file], at);
-  const lines = parseLines(get(reading.chart, name), file, problems, (line) => origins.placeOf(line));
+  const lines = parseLines(get(context.chart, name), file, problems, (line) => origins.placeOf(line));
   return lines.filter((line) => {
     if (!line.text.includes('{{')) return true;
     addWarning(problems, line.at, 'templates are not filled in: the line is left out', { found: line.text });
@@ -119,78 +127,80 @@ function ownLines(reading: Reading, name: ValueName): readonly ConfLine[] {
   });
 }
 
-function serverLines(reading: Reading, index: number): readonly ConfLine[] {
-  const { chart, hostOf, password } = reading;
+function serverLines(context: ChartContext, index: number): readonly ConfLine[] {
+  const { chart, hostOf, password } = context;
   const port = 'replica.containerPorts.redis';
   const masterPort = 'master.containerPorts.redis';
   const disabled = 'replica.disableCommands';
   const isDefault = valueAt(chart.values, disabled) === undefined;
   const commands = isDefault ? DISABLED_COMMANDS : textsAt(chart.values, disabled);
   const flags = textsAt(chart.values, 'replica.extraFlags');
-  const write = (text: string, path?: string) => written(reading, text, path);
+  const write = (text: string, path?: string) => generatedLine(context, text, path);
   return [
     ...write(`port ${get(chart, port)}`, port),
     ...(index === 0 ? [] : write(`replicaof ${hostOf(0)} ${get(chart, masterPort)}`)),
     ...(password === null
       ? write('protected-mode no')
       : [...write(`requirepass "${password}"`), ...write(`masterauth "${password}"`)]),
-    ...ownLines(reading, 'replica.configuration'),
+    ...userLines(context, 'replica.configuration'),
     ...commands.flatMap((command) => write(`rename-command ${command} ""`, disabled)),
     ...write(`replica-announce-port ${get(chart, masterPort)}`, masterPort),
     ...write(`replica-announce-ip ${hostOf(index)}`),
-    ...ownLines(reading, 'commonConfiguration'),
-    ...readServerCall(['redis-server', ...flags], placeOf(reading, 'replica.extraFlags')).options,
+    ...userLines(context, 'commonConfiguration'),
+    ...readServerCall(['redis-server', ...flags], positionOf(context, 'replica.extraFlags')).options,
   ];
 }
 
-/** Directive → the value that it takes. */
-const OF_MASTER = [
+/** Pairs of a per-master Sentinel directive and the chart value that sets it. */
+const MASTER_DIRECTIVES = [
   ['down-after-milliseconds', 'sentinel.downAfterMilliseconds'],
   ['failover-timeout', 'sentinel.failoverTimeout'],
   ['parallel-syncs', 'sentinel.parallelSyncs'],
 ] as const;
 
-function sentinelLines(reading: Reading, index: number): readonly ConfLine[] {
-  const { chart, hostOf, password } = reading;
-  const set = get(chart, 'sentinel.masterSet');
+function sentinelLines(context: ChartContext, index: number): readonly ConfLine[] {
+  const { chart, hostOf, password } = context;
+  const masterName = get(chart, 'sentinel.masterSet');
   const port = get(chart, 'sentinel.containerPorts.sentinel');
   const master = `${hostOf(0)} ${get(chart, 'master.containerPorts.redis')}`;
-  const own = get(chart, 'sentinel.configuration');
-  /** The chart leaves out what the user's own lines have. */
-  const unless = (directive: string, value: string) =>
-    own.includes(`sentinel ${directive}`) ? [] : written(reading, `sentinel ${directive} ${value}`);
+  const userConfig = get(chart, 'sentinel.configuration');
+  /** The chart omits a directive that the user's configuration already has. */
+  const unlessOverridden = (directive: string, value: string) =>
+    userConfig.includes(`sentinel ${directive}`)
+      ? []
+      : generatedLine(context, `sentinel ${directive} ${value}`);
   return [
-    ...written(reading, `port ${port}`, 'sentinel.containerPorts.sentinel'),
-    ...written(
-      reading,
-      `sentinel monitor ${set} ${master} ${get(chart, 'sentinel.quorum')}`,
+    ...generatedLine(context, `port ${port}`, 'sentinel.containerPorts.sentinel'),
+    ...generatedLine(
+      context,
+      `sentinel monitor ${masterName} ${master} ${get(chart, 'sentinel.quorum')}`,
       'sentinel.quorum',
     ),
-    ...OF_MASTER.flatMap(([directive, name]) =>
-      written(reading, `sentinel ${directive} ${set} ${get(chart, name)}`, name),
+    ...MASTER_DIRECTIVES.flatMap(([directive, name]) =>
+      generatedLine(context, `sentinel ${directive} ${masterName} ${get(chart, name)}`, name),
     ),
-    ...ownLines(reading, 'sentinel.configuration'),
-    ...(password === null ? [] : unless('auth-pass', `${set} "${password}"`)),
+    ...userLines(context, 'sentinel.configuration'),
+    ...(password === null ? [] : unlessOverridden('auth-pass', `${masterName} "${password}"`)),
     ...(password !== null && isOn(chart, 'auth.sentinel')
-      ? written(reading, `requirepass "${password}"`)
+      ? generatedLine(context, `requirepass "${password}"`)
       : []),
-    ...unless('announce-hostnames', 'yes'),
-    ...unless('resolve-hostnames', 'yes'),
-    ...unless('announce-port', port),
-    ...unless('announce-ip', hostOf(index)),
+    ...unlessOverridden('announce-hostnames', 'yes'),
+    ...unlessOverridden('resolve-hostnames', 'yes'),
+    ...unlessOverridden('announce-port', port),
+    ...unlessOverridden('announce-ip', hostOf(index)),
   ];
 }
 
-function nodesOf(reading: Reading, pod: string, index: number): readonly [RedisDraft, SentinelDraft] {
-  const { chart, file, problems } = reading;
+function nodesOf(context: ChartContext, pod: string, index: number): readonly [RedisDraft, SentinelDraft] {
+  const { chart, file, problems } = context;
   const common = {
     configFile: 'writable',
     stopGraceMs: Number(get(chart, 'sentinel.terminationGracePeriodSeconds')) * 1_000,
     at: startOf(file),
   } as const;
   const config = defaultRedisConfig();
-  const places = applyRedisLines(config, serverLines(reading, index), problems);
-  const sentinel = readSentinelLines(sentinelLines(reading, index), problems);
+  const places = applyRedisLines(config, serverLines(context, index), problems);
+  const sentinel = readSentinelLines(sentinelLines(context, index), problems);
   return [
     { node: { kind: 'redis', name: pod, config, ...common }, places },
     {
@@ -203,12 +213,14 @@ function nodesOf(reading: Reading, pod: string, index: number): readonly [RedisD
 function passwordOf(chart: Chart, root: YamlNode): string | null {
   if (!isOn(chart, 'auth.enabled')) return null;
   const given = ['global.redis.password', 'auth.password'].map((path) => textAt(chart.values, path));
-  return textAt(root, 'global.redis.password') || given.find((text) => text !== '') || DRAWN_PASSWORD;
+  return textAt(root, 'global.redis.password') || given.find((text) => text !== '') || GENERATED_PASSWORD;
 }
 
 function fullName({ values, name }: Chart): string {
-  const own = textAt(values, 'nameOverride') || name;
-  return textAt(values, 'fullnameOverride') || (RELEASE.includes(own) ? RELEASE : `${RELEASE}-${own}`);
+  const chartName = textAt(values, 'nameOverride') || name;
+  return (
+    textAt(values, 'fullnameOverride') || (RELEASE.includes(chartName) ? RELEASE : `${RELEASE}-${chartName}`)
+  );
 }
 
 function isSet(value: YamlNode | undefined): boolean {
@@ -216,16 +228,19 @@ function isSet(value: YamlNode | undefined): boolean {
   return value.value !== null && value.value !== false && value.text !== '';
 }
 
-function tellDifferences({ chart, file, problems }: Reading): void {
+function noteDifferences({ chart, file, problems }: ChartContext): void {
   addNote(problems, startOf(file), `read as ${CHART} installs it; ${DIFFERENCES.join('; ')}`);
   for (const [path, when, text, rule] of NOT_FOLLOWED) {
     const value = valueAt(chart.values, path);
-    const isSo = when === 'set' ? isSet(value) : value?.kind === 'scalar' && value.value === false;
-    if (isSo) addNote(problems, value!.at, `${path}: ${text}`, rule === undefined ? {} : { rule });
+    const applies = when === 'set' ? isSet(value) : value?.kind === 'scalar' && value.value === false;
+    if (applies) addNote(problems, value!.at, `${path}: ${text}`, rule === undefined ? {} : { rule });
   }
 }
 
-/** The number of pods; 0: the chart installs no Sentinel, or none that could be simulated. */
+/**
+ * The number of pods. Reports an error and returns 0 if the chart installs no Sentinel or the count is
+ * invalid.
+ */
 function countPods({ values, ...chart }: Chart, problems: Problems): number {
   const enabled = valueAt(values, 'sentinel.enabled')!;
   const architecture = get({ values, ...chart }, 'architecture');
@@ -246,11 +261,11 @@ function countPods({ values, ...chart }: Chart, problems: Problems): number {
   return 0;
 }
 
-/** The file is that of a chart of somebody else's, which lies beside it. */
+/** Reports an error if the Chart.yaml next to the values file belongs to an unsupported chart. */
 function checkChart(file: string, problems: Problems): void {
   const opened = readText(join(dirname(file), 'Chart.yaml'));
   const name = 'text' in opened ? textOf(child(readYaml(opened.text, file, []) ?? undefined, 'name')) : '';
-  if (name === '' || OWN_NAMES.includes(name)) return;
+  if (name === '' || SUPPORTED_CHARTS.includes(name)) return;
   addError(problems, startOf(file), `these are values of the chart ${name}, which is not followed`, {
     found: `name: ${name}`,
     expected: 'values of bitnami/redis',
@@ -267,18 +282,18 @@ export function readHelmValues(root: YamlNode, file: string, problems: Problems)
   throwErrors(problems);
   const pods = Array.from({ length: count }, (_, index) => `${name}-node-${index}`);
   const domain = `${name}-headless.${get(chart, 'namespaceOverride')}.svc.${get(chart, 'clusterDomain')}`;
-  const hasNames = isOn(chart, 'useHostnames');
-  const hostOf = (index: number) => (hasNames ? `${pods[index]}.${domain}` : `10.244.0.${index + 10}`);
-  const reading: Reading = { file, chart, problems, hostOf, password: passwordOf(chart, root) };
-  const nodes = pods.map((pod, index) => nodesOf(reading, pod, index));
-  tellDifferences(reading);
+  const usesHostnames = isOn(chart, 'useHostnames');
+  const hostOf = (index: number) => (usesHostnames ? `${pods[index]}.${domain}` : `10.244.0.${index + 10}`);
+  const context: ChartContext = { file, chart, problems, hostOf, password: passwordOf(chart, root) };
+  const nodes = pods.map((pod, index) => nodesOf(context, pod, index));
+  noteDifferences(context);
   const hosts = pods.map((pod, index) => [pod, hostOf(index)] as const);
   return {
     file,
     redis: nodes.map(([server]) => server),
     sentinels: nodes.map(([, sentinel]) => sentinel),
-    aliases: new Map(hasNames ? hosts.map(([pod, host]) => [host, pod]) : []),
-    addresses: new Map(hasNames ? [] : hosts),
+    aliases: new Map(usesHostnames ? hosts.map(([pod, host]) => [host, pod]) : []),
+    addresses: new Map(usesHostnames ? [] : hosts),
     wiring: { ...FLAT, shared: new Map(pods.map((pod) => [pod, [pod, `${pod}-sentinel`]])) },
     problems,
   };

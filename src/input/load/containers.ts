@@ -1,4 +1,4 @@
-/** What a topology says of the containers that its nodes are: `containers:`. */
+/** Reads and writes the `containers:` section of a scenario's topology. */
 import type { Told } from '../../../models/redis/spec.ts';
 import { readNodes } from '../../domain/deployment/boxes.ts';
 import {
@@ -13,13 +13,13 @@ import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText, parseDuration } from '../../util/text/durations.ts';
 
-/** What is known of a node beside its configuration. */
+/** The properties of a node that are not part of its Redis configuration. */
 export type Container = Pick<RedisNode | SentinelNode, 'configFile' | 'server' | 'stopGraceMs'> &
   Pick<RedisNode, 'told'>;
 
-const USUAL: Container = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
+const DEFAULT_SETTINGS: Container = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
 
-/** `redis:7.2`, `valkey`: checked by the schema. */
+/** Parses an image such as `redis:7.2` or `valkey`. The schema has already validated it. */
 function serverOf(image: string): ServerVersion {
   const [product, version] = image.split(':');
   return { product: product as ServerVersion['product'], version: version?.split('.').map(Number) ?? [] };
@@ -33,14 +33,14 @@ function readContainer(node: YamlNode): Container {
   const grace = childText(node, 'stopGrace');
   const told = childText(node, 'told') as Told | undefined;
   return {
-    configFile: (childText(node, 'configFile') as FileMount | undefined) ?? USUAL.configFile,
-    stopGraceMs: grace === undefined ? USUAL.stopGraceMs : parseDuration(grace)! / 1000,
+    configFile: (childText(node, 'configFile') as FileMount | undefined) ?? DEFAULT_SETTINGS.configFile,
+    stopGraceMs: grace === undefined ? DEFAULT_SETTINGS.stopGraceMs : parseDuration(grace)! / 1000,
     ...(image === undefined ? {} : { server: serverOf(image) }),
     ...(told === undefined ? {} : { told }),
   };
 }
 
-/** Tells what is known of a node by its name. */
+/** Reads the section and returns a lookup from node name to its settings. */
 export function readContainers(
   node: YamlNode | undefined,
   names: readonly string[],
@@ -51,32 +51,41 @@ export function readContainers(
     const container = readContainer(item);
     for (const name of readNodes(child(item, 'nodes')!, names, problems)) known.set(name, container);
   }
-  return (name) => known.get(name) ?? USUAL;
+  return (name) => known.get(name) ?? DEFAULT_SETTINGS;
 }
 
-/** Whether all there is to say of a node is what a topology without containers means. */
-function isUsual({ configFile, stopGraceMs, server }: RedisNode | SentinelNode): boolean {
-  return configFile === USUAL.configFile && stopGraceMs === USUAL.stopGraceMs && server === undefined;
+/** Whether a node has the settings that apply when a topology has no `containers:` section. */
+function hasDefaultSettings({ configFile, stopGraceMs, server }: RedisNode | SentinelNode): boolean {
+  return (
+    configFile === DEFAULT_SETTINGS.configFile &&
+    stopGraceMs === DEFAULT_SETTINGS.stopGraceMs &&
+    server === undefined
+  );
 }
 
-/** Nodes with the same containers stand together; undefined: they are no containers. */
+/**
+ * The section as plain data, grouping nodes with equal settings. Undefined if the nodes are not containers
+ * and all have the defaults.
+ */
 export function containersValue({
   redis,
   sentinels,
   containers,
 }: Deployment): Record<string, unknown>[] | undefined {
-  if (!containers && [...redis, ...sentinels].every(isUsual)) return undefined;
+  if (!containers && [...redis, ...sentinels].every(hasDefaultSettings)) return undefined;
   const groups = new Map<string, { readonly nodes: string[] }>();
   for (const node of [...redis, ...sentinels]) {
     const { name, server, configFile, stopGraceMs } = node;
-    const own = {
+    const settings = {
       ...(server === undefined ? {} : { image: imageOf(server) }),
-      ...(configFile === USUAL.configFile ? {} : { configFile }),
-      ...(stopGraceMs === USUAL.stopGraceMs ? {} : { stopGrace: durationText(stopGraceMs * 1000) }),
+      ...(configFile === DEFAULT_SETTINGS.configFile ? {} : { configFile }),
+      ...(stopGraceMs === DEFAULT_SETTINGS.stopGraceMs
+        ? {}
+        : { stopGrace: durationText(stopGraceMs * 1000) }),
       ...(node.kind === 'redis' && node.told !== undefined ? { told: node.told } : {}),
     };
-    const key = JSON.stringify(own);
-    const group = groups.get(key) ?? { nodes: [], ...own };
+    const key = JSON.stringify(settings);
+    const group = groups.get(key) ?? { nodes: [], ...settings };
     groups.set(key, group);
     group.nodes.push(name);
   }

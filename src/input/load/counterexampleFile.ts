@@ -1,4 +1,4 @@
-/** A counterexample as a scenario file that `run` plays as it was found. */
+/** Writes a counterexample as a scenario file that `run` reproduces exactly. */
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, parseDocument, YAMLSeq } from 'yaml';
@@ -14,11 +14,14 @@ import { entryValue } from '../../domain/scenario/timeline.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { plainlyNamed, topologyValue } from './topologyText.ts';
 
-/** Where the cluster of a counterexample comes from: its file refers to a deployment, and copies a scenario. */
+/**
+ * The source of a counterexample's cluster. The generated file refers to a deployment by path, but copies a
+ * scenario.
+ */
 export type Origin =
   | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }
   | { readonly kind: 'scenario'; readonly path: string; readonly source: string }
-  /** From nowhere: the file holds all of it. */
+  /** A randomly generated cluster, whose whole topology is written to the file. */
   | { readonly kind: 'arbitrary' };
 
 export interface CounterexampleText {
@@ -26,30 +29,30 @@ export interface CounterexampleText {
   readonly about: string;
   /** Entries of `expect`, in YAML. */
   readonly expect: readonly string[];
-  /** Lines above the scenario, such as the command that replays it. */
+  /** Comment lines for the top of the file, such as the command that replays it. */
   readonly head: readonly string[];
 }
 
-/** `no-lost-write`, `failover-within-10s`: fit for a file's name. */
+/** Converts text to a form usable in file names, such as `no-lost-write` or `failover-within-10s`. */
 export function slug(text: string): string {
   const word = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
   return word.replace(/^-|-$/g, '').slice(0, 60);
 }
 
-/** A path as `deployment:` wants it, relative to the folder of the scenario. */
-function pathFrom(folder: string, path: string): string {
-  const way = relative(resolve(folder), resolve(path)).split(sep).join('/');
-  if (way === '') return '.';
-  return way.startsWith('.') ? way : `./${way}`;
+/** Formats a path for `deployment:`, relative to the scenario's folder. */
+function relativePath(folder: string, path: string): string {
+  const posixPath = relative(resolve(folder), resolve(path)).split(sep).join('/');
+  if (posixPath === '') return '.';
+  return posixPath.startsWith('.') ? posixPath : `./${posixPath}`;
 }
 
-/** The keys that differ from what a client does when they are left out. */
+/** A client as plain data, omitting keys that have their default value. */
 function clientValue(client: ClientPlan): Record<string, unknown> {
-  const unless = <T>(usual: T, value: T) => (value === usual ? undefined : value);
+  const unlessDefault = <T>(defaultValue: T, value: T) => (value === defaultValue ? undefined : value);
   const duration = (us: number | null | undefined) =>
     us === null || us === undefined ? undefined : durationText(us);
   const timeout =
-    client.timeoutUs === null ? 'none' : duration(unless(DEFAULT_CLIENT.timeoutUs, client.timeoutUs));
+    client.timeoutUs === null ? 'none' : duration(unlessDefault(DEFAULT_CLIENT.timeoutUs, client.timeoutUs));
   const fields = {
     name: client.name,
     like: client.library?.like,
@@ -59,16 +62,16 @@ function clientValue(client: ClientPlan): Record<string, unknown> {
     discover: client.discover,
     master: client.master,
     connect: client.connect,
-    rediscover: unless(DEFAULT_CLIENT.rediscover, client.rediscover),
+    rediscover: unlessDefault(DEFAULT_CLIENT.rediscover, client.rediscover),
     write: duration(client.writeUs),
     ...taskValue(client),
     connections: client.connections,
     reads: duration(client.readsUs),
     timeout,
-    subscribe: unless(DEFAULT_CLIENT.subscribe, client.subscribe),
+    subscribe: unlessDefault(DEFAULT_CLIENT.subscribe, client.subscribe),
     user: client.user,
     password: client.password,
-    from: duration(unless(DEFAULT_CLIENT.fromUs, client.fromUs)),
+    from: duration(unlessDefault(DEFAULT_CLIENT.fromUs, client.fromUs)),
   };
   const given = Object.entries(fields).filter(([, value]) => value !== null && value !== undefined);
   return Object.fromEntries(given);
@@ -82,51 +85,55 @@ function networkValue({ overrides, ...everywhere }: NetworkPlan): Record<string,
   return { ...conditionsValue(everywhere), ...(pairs.length === 0 ? {} : { overrides: pairs }) };
 }
 
-/** A list with each item in braces on a line of its own. */
-function lines(document: Document, items: readonly unknown[]): YAMLSeq {
+/** Builds a YAML list with one flow-style item per line. */
+function flowItemList(document: Document, items: readonly unknown[]): YAMLSeq {
   const list = new YAMLSeq();
   list.flow = items.length === 0;
   list.items = items.map((item) => document.createNode(item, { flow: true }));
   return list;
 }
 
-/** The text of a scenario whose line for editors leads to the schema from another folder too. */
-function withSchemaFrom(folder: string, { path, source }: Origin & { kind: 'scenario' }): string {
+/**
+ * The scenario's source, with the relative schema path in its `yaml-language-server` comment rebased to
+ * `folder`.
+ */
+function rebaseSchemaPath(folder: string, { path, source }: Origin & { kind: 'scenario' }): string {
   return source.replace(
     /^(# yaml-language-server: \$schema=)(\.\S+)$/m,
-    (_line, head: string, schema: string) => head + pathFrom(folder, resolve(dirname(path), schema)),
+    (_line, head: string, schema: string) => head + relativePath(folder, resolve(dirname(path), schema)),
   );
 }
 
-/** `deployment:` with what was said beside the path. */
-function deploymentValue(folder: string, path: string, reading: LoadOptions = {}): unknown {
-  const said = readingValue(reading, (file) => pathFrom(folder, file));
-  const own = pathFrom(folder, path);
-  return Object.keys(said).length === 0 ? own : { path: own, ...said };
+/** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
+function deploymentValue(folder: string, path: string, options: LoadOptions = {}): unknown {
+  const optionFields = readingValue(options, (file) => relativePath(folder, file));
+  const deploymentPath = relativePath(folder, path);
+  return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
 }
 
-/** The scenario's own `deployment:`, seen from another folder. */
-function moveDeployment(document: Document, from: string, folder: string): void {
-  const move = (path: unknown) => pathFrom(folder, resolve(from, String(path)));
+/** Rebases the paths under `deployment:` from the folder `from` to `folder`. */
+function rebaseDeployment(document: Document, from: string, folder: string): void {
+  const rebase = (path: unknown) => relativePath(folder, resolve(from, String(path)));
   const isPath = typeof document.get('deployment') === 'string';
-  const place = isPath ? ['deployment'] : ['deployment', 'path'];
-  if (document.hasIn(place)) document.setIn(place, move(document.getIn(place)));
+  const keyPath = isPath ? ['deployment'] : ['deployment', 'path'];
+  if (document.hasIn(keyPath)) document.setIn(keyPath, rebase(document.getIn(keyPath)));
   const files = document.getIn(['deployment', 'file']);
-  if (files instanceof YAMLSeq) document.setIn(['deployment', 'file'], files.toJSON().map(move));
+  if (files instanceof YAMLSeq) document.setIn(['deployment', 'file'], files.toJSON().map(rebase));
 }
 
-function setTopology(document: Document, found: PreparedRun['scenario']): void {
-  const { containers, ...topology } = topologyValue(plainlyNamed(found));
+function setTopology(document: Document, scenario: PreparedRun['scenario']): void {
+  const { containers, ...topology } = topologyValue(plainlyNamed(scenario));
   document.set('topology', document.createNode(topology, { anchorPrefix: 'lines' }));
-  if (containers !== undefined) document.setIn(['topology', 'containers'], lines(document, containers));
+  if (containers !== undefined)
+    document.setIn(['topology', 'containers'], flowItemList(document, containers));
 }
 
-/** The file that the target was read from, or a new one. */
-function startingPoint(found: PreparedRun['scenario'], origin: Origin, folder: string): Document {
-  const source = origin.kind === 'scenario' ? withSchemaFrom(folder, origin) : '{}';
+/** The document to start from: the original scenario file, or a new document. */
+function baseDocument(scenario: PreparedRun['scenario'], origin: Origin, folder: string): Document {
+  const source = origin.kind === 'scenario' ? rebaseSchemaPath(folder, origin) : '{}';
   const document: Document = parseDocument(source);
   if (origin.kind === 'scenario') {
-    moveDeployment(document, dirname(origin.path), folder);
+    rebaseDeployment(document, dirname(origin.path), folder);
     return document;
   }
   document.contents = document.createNode({}) as Document['contents'];
@@ -134,39 +141,40 @@ function startingPoint(found: PreparedRun['scenario'], origin: Origin, folder: s
   document.set('about', '');
   if (origin.kind === 'deployment')
     document.set('deployment', document.createNode(deploymentValue(folder, origin.path, origin.reading)));
-  else setTopology(document, found);
-  const network = networkValue(found.network);
+  else setTopology(document, scenario);
+  const network = networkValue(scenario.network);
   if (Object.keys(network).length > 0) document.set('network', document.createNode(network, { flow: true }));
-  if (found.dataset.keys > 0) document.set('dataset', document.createNode(found.dataset, { flow: true }));
-  if (found.failoverTest) document.set('failoverTest', true);
-  document.set('clients', lines(document, found.clients.map(clientValue)));
+  if (scenario.dataset.keys > 0)
+    document.set('dataset', document.createNode(scenario.dataset, { flow: true }));
+  if (scenario.failoverTest) document.set('failoverTest', true);
+  document.set('clients', flowItemList(document, scenario.clients.map(clientValue)));
   return document;
 }
 
 /**
- * The text of a scenario file in `folder`.
- * @param found the scenario that broke the law
+ * Formats the counterexample as a scenario file to be saved in `folder`.
+ * @param scenario the scenario that violated the property.
  */
 export function counterexampleText(
-  found: PreparedRun['scenario'],
+  scenario: PreparedRun['scenario'],
   origin: Origin,
   folder: string,
   { name, about, expect, head }: CounterexampleText,
 ): string {
-  const document = startingPoint(found, origin, folder);
-  const { min, max } = found.settleUs;
+  const document = baseDocument(scenario, origin, folder);
+  const { min, max } = scenario.settleUs;
   document.set('name', name);
   if (about === '') document.delete('about');
   else document.set('about', about);
   if (min === DEFAULT_SETTLE_US.min && max === DEFAULT_SETTLE_US.max) document.delete('settle');
   else document.set('settle', `${durationText(min)}..${durationText(max)}`);
-  document.set('duration', durationText(found.durationUs));
-  document.set('timeline', lines(document, found.timeline.map(entryValue)));
+  document.set('duration', durationText(scenario.durationUs));
+  document.set('timeline', flowItemList(document, scenario.timeline.map(entryValue)));
   document.delete('expect');
   if (expect.length > 0) {
     document.set(
       'expect',
-      lines(
+      flowItemList(
         document,
         expect.map((yaml) => parseDocument(yaml).toJS()),
       ),

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { scenarioSchema } from '../../domain/scenario/schema.ts';
 
-/** The text of a schema's file. */
+/** Formats a Zod schema as the text of a JSON schema file. */
 export function jsonSchemaText(schema: z.ZodType, title: string): string {
   const json = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' });
   return `${JSON.stringify({ ...json, title }, null, 2)}\n`;

@@ -1,4 +1,7 @@
-/** Reads a scenario file: YAML → schema → names and targets, with every error at its place in the file. */
+/**
+ * Loads a scenario file: parses the YAML, validates the schema, then resolves names and targets. Every error
+ * has its position in the file.
+ */
 
 import { basename, dirname } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -30,7 +33,7 @@ import { isDeployment, loadDeployment } from './loadDeployment.ts';
 import { readTopology } from './topology.ts';
 import { refuseOtherFile, refuseWrongPath } from './wrongFile.ts';
 
-const SHORTEST_US = 60_000_000;
+const MIN_DURATION_US = 60_000_000;
 const AFTER_LAST_ENTRY_US = 30_000_000;
 
 function readSource(path: string): string {
@@ -48,7 +51,7 @@ function stem(file: string): string {
   return basename(file).replace(/\.[^.]*$/, '') || 'scenario';
 }
 
-/** What is said beside the path of a deployment. */
+/** Reads the load options under `deployment:`. File paths are resolved relative to `from`. */
 export function readingOf(node: YamlNode, from: string): LoadOptions {
   const texts = (key: string) =>
     entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
@@ -60,8 +63,10 @@ export function readingOf(node: YamlNode, from: string): LoadOptions {
   };
 }
 
-/** A deployment in a file of its own, with what is said beside its path; its errors join those of the scenario. */
-function loadNamed(node: YamlNode, file: string, problems: Problems): Deployment | null {
+/**
+ * Loads the deployment that a scenario refers to. On failure, adds its errors to `problems` and returns null.
+ */
+function loadReferencedDeployment(node: YamlNode, file: string, problems: Problems): Deployment | null {
   const from = dirname(file);
   const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
   const full = pathFrom(from, path);
@@ -96,7 +101,7 @@ function readDeployment(root: YamlNode, name: string, problems: Problems): Deplo
     return null;
   }
   if (topology !== undefined) return readTopology(topology, name, problems);
-  if (deployment !== undefined) return loadNamed(deployment, root.at.file, problems);
+  if (deployment !== undefined) return loadReferencedDeployment(deployment, root.at.file, problems);
   addError(problems, root.at, 'the scenario has no deployment and no topology', {
     expected: 'deployment: <path>, or topology: with redis and sentinels',
   });
@@ -108,20 +113,20 @@ function endOf(entry: TimelineEntry): number {
   return entry.atUs + (forUs ?? 0);
 }
 
-/** The last entry's end and 30 s more, at least a minute. */
+/** The default duration in microseconds: 30 s past the end of the last entry, and at least one minute. */
 function defaultDuration(timeline: readonly TimelineEntry[]): number {
-  return Math.max(SHORTEST_US, ...timeline.map((entry) => endOf(entry) + AFTER_LAST_ENTRY_US));
+  return Math.max(MIN_DURATION_US, ...timeline.map((entry) => endOf(entry) + AFTER_LAST_ENTRY_US));
 }
 
-/** What happens, and for how long. */
+/** The timeline and duration of a scenario. */
 export type Course = Pick<Scenario, 'timeline' | 'durationUs'>;
 
-function readCourse(root: YamlNode, names: Names): Course {
+function readSchedule(root: YamlNode, names: Names): Course {
   const timeline = readTimeline(child(root, 'timeline'), names);
   return { timeline, durationUs: durationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
 }
 
-function readParts(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
+function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
   const clients = readClientNames(child(root, 'clients'), { deployment, problems });
   const names: Names = { deployment, clients, problems };
   const dataset = child(root, 'dataset');
@@ -137,13 +142,16 @@ function readParts(root: YamlNode, name: string, deployment: Deployment, problem
     },
     settleUs: parseDurationRange(childText(root, 'settle') ?? '') ?? DEFAULT_SETTLE_US,
     clients: readClients(child(root, 'clients'), names),
-    ...readCourse(root, names),
+    ...readSchedule(root, names),
     expect: readExpectations(child(root, 'expect'), names),
   };
 }
 
-/** The parts of the file whose shape is right; null when what all the others refer to is not among them. */
-function soundParts(root: YamlMapping, problems: Problems): YamlMapping | null {
+/**
+ * Validates the top-level sections and returns the valid ones. Null if `topology` or `deployment` is invalid,
+ * because all others refer to it.
+ */
+function validSections(root: YamlMapping, problems: Problems): YamlMapping | null {
   check(outlineSchema(), root, problems);
   const failing =
     outlineSchema()
@@ -165,16 +173,16 @@ function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
 function readScenario(document: YamlNode, file: string, problems: Problems): Scenario {
   const root = mappingOf(document, problems);
   const name = childText(root, 'name') ?? stem(file);
-  const sound = soundParts(root, problems);
-  const deployment = sound === null ? null : readDeployment(sound, name, problems);
-  // Without a deployment every target would be unknown: only its own errors are worth showing.
+  const valid = validSections(root, problems);
+  const deployment = valid === null ? null : readDeployment(valid, name, problems);
+  // Without a deployment every target would be unknown, so report only the errors found so far.
   if (deployment === null) throw inputError(problems);
-  const scenario = readParts(sound!, name, deployment, problems);
+  const scenario = readSections(valid!, name, deployment, problems);
   throwErrors(problems);
   return scenario;
 }
 
-/** Reads a scenario from its text; `file` is where it stands, for messages and relative paths. */
+/** Parses a scenario from text. `file` is its path, used in messages and to resolve relative paths. */
 export function parseScenario(text: string, file: string): Scenario {
   const problems: Problems = [];
   const root = readYaml(text, file, problems);
@@ -182,42 +190,49 @@ export function parseScenario(text: string, file: string): Scenario {
   return readScenario(root!, file, problems);
 }
 
-/** Reads a scenario file. Throws an {@link InputError} with all that is wrong. */
+/**
+ * Loads a scenario file.
+ * @throws {@link InputError} with all problems found.
+ */
 export function loadScenario(path: string): Scenario {
   return parseScenario(readSource(path), path);
 }
 
-/** What happens in a scenario file, to others than its own deployment. Throws an {@link InputError} for a file that is no scenario. */
+/**
+ * Loads only the timeline and duration of a scenario file, resolving targets against another deployment's
+ * `names`.
+ * @throws {@link InputError} if the file is not a scenario.
+ */
 export function loadCourse(path: string, names: Names): Course {
   const problems: Problems = [];
   const root = readYaml(readSource(path), path, problems);
   throwErrors(problems);
   const mapping = mappingOf(root!, problems);
-  return readCourse(soundParts(mapping, names.problems) ?? mapping, names);
+  return readSchedule(validSections(mapping, names.problems) ?? mapping, names);
 }
 
-/** What a path that may be either turned out to be. */
+/** The result of loading a path that may be a scenario or a deployment. */
 export type Loaded =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
   | { readonly kind: 'deployment'; readonly deployment: Deployment };
 
-/** It has more than a name, and nothing of that is a scenario's or a deployment's. */
-function isOther(root: YamlNode): boolean {
+/** Whether a document has keys other than `name`, none of which belongs to a scenario or a deployment. */
+function isUnrelatedDocument(root: YamlNode): boolean {
   const keys = entriesOf(root).flatMap(([key]) => (key === 'name' ? [] : key));
   return keys.length > 0 && !isDeployment(root) && !keys.some((key) => key in outlineSchema().shape);
 }
 
-/** A folder is a deployment; a file is one when it is of Docker Compose or of a Helm chart, otherwise it is a scenario. */
-export function loadScenarioOrDeployment(path: string, reading: LoadOptions = {}): Loaded {
-  if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, reading) };
+/** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
+export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): Loaded {
+  if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, options) };
   refuseWrongPath(path);
   const text = readSource(path);
   const problems: Problems = [];
   const root = readYaml(text, path, problems);
   throwErrors(problems);
-  if (isOther(root!)) refuseOtherFile(path);
+  if (isUnrelatedDocument(root!)) refuseOtherFile(path);
   if (isDeployment(root!) && child(root!, 'topology') === undefined) {
-    return { kind: 'deployment', deployment: loadDeployment(path, reading) };
+    return { kind: 'deployment', deployment: loadDeployment(path, options) };
   }
   return { kind: 'scenario', scenario: readScenario(root!, path, problems) };
 }

@@ -1,4 +1,7 @@
-/** Reads a deployment, however it is written down: a Docker Compose project, a folder of configuration files, values of a Helm chart. */
+/**
+ * Loads a deployment from any supported format: a Docker Compose project, a folder of configuration files, or
+ * Helm chart values.
+ */
 import { basename, dirname, join, resolve } from 'node:path';
 import { readBoxes } from '../../domain/deployment/boxes.ts';
 import { CHANGEABLE, change, isChangeable } from '../../domain/deployment/changes.ts';
@@ -48,16 +51,16 @@ import { refuseWrongPath } from './wrongFile.ts';
 export interface Found {
   readonly name: string;
   readonly draft: DeploymentDraft;
-  /** Nodes run in containers of their own. */
+  /** True if each node runs in its own container. */
   readonly containers: boolean;
   readonly keepsNames?: true;
-  /** `boxes` of `x-sentinelsim`. */
+  /** The `boxes` (host groups) entry of `x-sentinelsim`. */
   readonly boxes?: YamlNode | undefined;
   readonly libraries?: readonly UsedLibrary[];
   readonly compose?: ComposeDeployment;
 }
 
-/** Whether a YAML file describes a deployment, not a scenario. */
+/** Whether a YAML file describes a deployment rather than a scenario. */
 export function isDeployment(root: YamlNode): boolean {
   const isCompose = child(root, 'services') !== undefined || child(root, 'include') !== undefined;
   return isCompose || isFirstFormat(root) || isHelmValues(root);
@@ -75,7 +78,10 @@ function readHelm(root: YamlNode, file: string): Found {
   return { name, draft: readHelmValues(root, file, []), containers: true, keepsNames: true };
 }
 
-/** A folder without a compose file has a chart's values, or a configuration file for each node. */
+/**
+ * Reads a folder without a compose file: Helm values if it has them, otherwise one configuration file per
+ * node.
+ */
 function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Found {
   for (const name of listFolder(folder).filter((name) => /values.*\.ya?ml$/i.test(name))) {
     const file = join(folder, name);
@@ -84,18 +90,18 @@ function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Fo
   }
   const problems: Problems = [];
   const draft = readConfFolder(folder, hosts, problems);
-  const below = projectsBelow(folder).map((file) => dirname(file));
-  // Configuration files of projects below are no deployment by themselves.
-  const isOwn = listFolder(folder).some((name) => name.endsWith('.conf'));
-  if (below.length > 0 && (draft === null || (!isOwn && hasErrors(problems)))) {
-    const own: Problems = [];
-    const names = list(below.map((path) => basename(path)));
-    const text = `the folder has no compose file: ${names} below ${below.length === 1 ? 'has one' : 'have one each'}`;
-    addError(own, startOf(folder), text, {
+  const subprojects = projectsBelow(folder).map((file) => dirname(file));
+  // Configuration files that belong to compose projects in subfolders do not form a deployment on their own.
+  const hasOwnConf = listFolder(folder).some((name) => name.endsWith('.conf'));
+  if (subprojects.length > 0 && (draft === null || (!hasOwnConf && hasErrors(problems)))) {
+    const errors: Problems = [];
+    const names = list(subprojects.map((path) => basename(path)));
+    const text = `the folder has no compose file: ${names} below ${subprojects.length === 1 ? 'has one' : 'have one each'}`;
+    addError(errors, startOf(folder), text, {
       expected: 'the folder of one project',
-      hint: `name the folder: ${below[0]}`,
+      hint: `name the folder: ${subprojects[0]}`,
     });
-    throw inputError(own);
+    throw inputError(errors);
   }
   if (draft === null) {
     addError(problems, startOf(folder), 'the folder has neither a compose file nor files of Redis', {
@@ -103,92 +109,98 @@ function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Fo
     });
     throw inputError(problems);
   }
-  // Who is meant by a line is unclear as long as a file is missing.
+  // Stop here: addresses cannot be resolved to nodes while a file is missing.
   throwErrors(problems);
   return { name: basename(resolve(folder)), draft, containers: false };
 }
 
-function foundIn(compose: ComposeDeployment, containers: boolean): Found {
+function composeSource(compose: ComposeDeployment, containers: boolean): Found {
   const { project, nodes: draft } = compose;
   const boxes = child(project.extension ?? undefined, 'boxes');
   const libraries = usedLibraries(besideServers(project.services, draft.origins));
   return { name: project.name, draft, containers, boxes, libraries, compose };
 }
 
-function readProject(compose: ComposeDeployment, reading: LoadOptions): Found {
+function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): Found {
   const { project, nodes } = compose;
-  if (reading.hosts !== undefined && reading.hosts.size > 0) {
+  if (options.hosts !== undefined && options.hosts.size > 0) {
     addError(nodes.problems, startOf(project.file), 'a compose file says itself where its services run', {
-      found: readingWords({ hosts: reading.hosts }).join(' '),
+      found: readingWords({ hosts: options.hosts }).join(' '),
       expected: 'a folder with configuration files alone',
       hint: 'leave out --hosts',
     });
   }
-  return foundIn(compose, true);
+  return composeSource(compose, true);
 }
 
-function readAny(path: string, reading: LoadOptions, isThorough: boolean): Found {
+function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): Found {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !hasProject(path)) {
-    const machines = readMachineFolders(path, reading, isThorough);
-    if (machines !== null) return foundIn(machines, false);
-    const below = readFoldersBelow(path, reading);
-    return below === null ? readPlainFolder(path, reading) : readProject(below, reading);
+    const machines = readMachineFolders(path, options, isThorough);
+    if (machines !== null) return composeSource(machines, false);
+    const subprojects = readFoldersBelow(path, options);
+    return subprojects === null ? readPlainFolder(path, options) : singleProjectSource(subprojects, options);
   }
-  const machines = readMachinesBeside(path, reading, isThorough);
-  if (machines !== null) return foundIn(machines, false);
+  const machines = readMachinesBeside(path, options, isThorough);
+  if (machines !== null) return composeSource(machines, false);
   const values = isFolder ? null : helmValuesIn(path);
   return values === null
-    ? readProject(readCompose(path, reading, isThorough), reading)
+    ? singleProjectSource(readCompose(path, options, isThorough), options)
     : readHelm(values, path);
 }
 
-/** What the files say, before anybody asks whether it works. `isThorough`: for `check`, which wants to know all that does not. */
-export function readFiles(path: string, reading: LoadOptions, isThorough = false): Found {
+/**
+ * Reads a deployment's files without validating the result. `check` sets `isThorough` to collect as many
+ * problems as possible.
+ */
+export function readFiles(path: string, options: LoadOptions, isThorough = false): Found {
   refuseWrongPath(path);
-  const found = readAny(path, reading, isThorough);
-  return { ...found, draft: withFirstMasters(found.draft) };
+  const source = readAnyFormat(path, options, isThorough);
+  return { ...source, draft: withFirstMasters(source.draft) };
 }
 
 function linesOf(places: ReadonlyMap<string, ConfLine>): Lines {
   return new Map([...places].map(([name, { at }]) => [name, at]));
 }
 
-/** What is otherwise than the files say. */
-function changed(deployment: Deployment, { change: changes = [] }: LoadOptions): Deployment {
+/** Applies the `--change` options to a deployment. */
+function applyChanges(deployment: Deployment, { change: changes = [] }: LoadOptions): Deployment {
   const problems: Problems = [];
-  const result = changes.reduce((so, wanted) => {
-    const { name, value } = wanted;
+  const result = changes.reduce((current, requested) => {
+    const { name, value } = requested;
     const at = startOf(`--change ${name}=${value}`);
     if (!isChangeable(name)) {
       const hint = suggestion(name, CHANGEABLE);
       const expected = `a directive of redis.conf or sentinel.conf, replicas, sentinels, machines or quorum`;
       addError(problems, at, `nothing is called ${name}`, { found: name, expected, hint });
-      return so;
+      return current;
     }
-    const next = change(so, wanted);
+    const next = change(current, requested);
     if ('deployment' in next) return next.deployment;
     addError(problems, at, next.refusal.message, { found: value, expected: next.refusal.expected });
-    return so;
+    return current;
   }, deployment);
   throwErrors(problems);
   return result;
 }
 
-/** What rules need to know of the containers. */
+/** The container details that lint rules need. */
 export function containersOf({ project, nodes: { origins, failed } }: ComposeDeployment): Compose {
   return { project, origins, failed, files: project.files };
 }
 
-/** Throws an InputError with everything that keeps the deployment from being simulated. */
-export function loadDeployment(path: string, reading: LoadOptions = {}): Deployment {
-  const files = readFiles(path, reading);
-  const { name, draft: found, containers, keepsNames, boxes, libraries = [], compose } = files;
-  const { problems } = found;
-  const { asIfMended = false, sentinelsOptional = false } = reading;
+/**
+ * Loads and validates a deployment.
+ * @throws InputError with every problem that prevents simulation.
+ */
+export function loadDeployment(path: string, options: LoadOptions = {}): Deployment {
+  const source = readFiles(path, options);
+  const { name, draft: unchecked, containers, keepsNames, boxes, libraries = [], compose } = source;
+  const { problems } = unchecked;
+  const { asIfMended = false, sentinelsOptional = false } = options;
   if (asIfMended) forgetMended(problems);
   const draft = checkStructure(
-    asIfMended ? withNames(found) : found,
+    asIfMended ? withNames(unchecked) : unchecked,
     !hasErrors(problems),
     !sentinelsOptional,
   );
@@ -199,17 +211,17 @@ export function loadDeployment(path: string, reading: LoadOptions = {}): Deploym
     });
   const { redis, sentinels, aliases, addresses, wiring } = draft;
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
-  const named = readBoxes(boxes, names, problems);
+  const hostGroups = readBoxes(boxes, names, problems);
   if (!hasErrors(problems)) {
     checkAddresses(draft);
     noteVersion(draft);
-    tellFindings(draft, named, compose === undefined ? null : containersOf(compose));
+    tellFindings(draft, hostGroups, compose === undefined ? null : containersOf(compose));
     if (asIfMended) forgetMended(problems);
   }
   throwErrors(problems);
-  const site = siteOf(draft, named, compose === undefined ? null : containersOf(compose));
-  const pinned = compose === undefined ? [] : pinnedApplications(site);
-  const ids = sharedIds(site);
+  const context = siteOf(draft, hostGroups, compose === undefined ? null : containersOf(compose));
+  const pinned = compose === undefined ? [] : pinnedApplications(context);
+  const ids = sharedIds(context);
   const deployment: Deployment = {
     name,
     redis: redis.map(({ node, places }) => ({ ...node, lines: linesOf(places) })),
@@ -217,7 +229,7 @@ export function loadDeployment(path: string, reading: LoadOptions = {}): Deploym
       const config = { ...node.config, myId: ids.get(node.name) ?? node.config.myId };
       return { ...node, config, lines: linesOf(places) };
     }),
-    boxes: named,
+    boxes: hostGroups,
     aliases,
     addresses,
     containers,
@@ -227,7 +239,7 @@ export function loadDeployment(path: string, reading: LoadOptions = {}): Deploym
     ...(pinned.length === 0 ? {} : { pinned }),
     notes: distinct(problems),
   };
-  // Who does not start is on no network either.
+  // Remove nodes that do not start from the networks as well.
   const absent = [...wiring.networks.keys()].filter((node) => !names.includes(node));
-  return changed(absent.reduce(withoutNode, deployment), reading);
+  return applyChanges(absent.reduce(withoutNode, deployment), options);
 }

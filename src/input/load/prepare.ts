@@ -1,4 +1,4 @@
-/** From a path to something that can be simulated. */
+/** Turns a path into a scenario that is ready to simulate. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -6,13 +6,15 @@ import { failoverTest, pinnedClients } from '../../simulation/run/failoverTest.t
 import { loadScenarioOrDeployment } from './load.ts';
 
 /**
- * Reads a scenario file, or a deployment: a compose file, its folder, a folder of configuration files, a Helm values.yaml.
- * @throws InputError when it cannot be used.
+ * Loads a scenario file or a deployment (a compose file, its folder, a folder of configuration files or a
+ * Helm values.yaml). A deployment gets the built-in failover test as its scenario.
+ * @throws InputError if the input is invalid.
  */
-export function prepare(path: string, reading: LoadOptions = {}): PreparedRun {
-  const loaded = loadScenarioOrDeployment(path, reading);
-  if (loaded.kind === 'scenario') return { scenario: loaded.scenario, isDeployment: false, path, reading };
+export function prepare(path: string, options: LoadOptions = {}): PreparedRun {
+  const loaded = loadScenarioOrDeployment(path, options);
+  if (loaded.kind === 'scenario')
+    return { scenario: loaded.scenario, isDeployment: false, path, reading: options };
   const test = failoverTest(loaded.deployment);
   const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test)] };
-  return { scenario, isDeployment: true, path, reading };
+  return { scenario, isDeployment: true, path, reading: options };
 }

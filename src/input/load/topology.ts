@@ -1,4 +1,4 @@
-/** The topology inside a scenario file → {@link Deployment}. */
+/** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { readBoxes, reportTaken } from '../../domain/deployment/boxes.ts';
 import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
@@ -14,7 +14,7 @@ import { tellFindings } from '../lint/tell.ts';
 import { type Container, readContainers } from './containers.ts';
 import { readWiring } from './wiring.ts';
 
-/** Lines in a scenario belong to no machine whose files could be included. */
+/** Inline configuration lines have no file system, so every `include` fails to find its file. */
 const NO_FILES: FileView = {
   open: () => ({ error: 'No such file or directory', hint: 'a scenario has no files: write the lines out' }),
   expand: () => [],
@@ -31,7 +31,7 @@ function confLines(node: YamlNode, problems: Problems): readonly ConfLine[] {
   return expandIncludes(lines, NO_FILES, problems);
 }
 
-/** Protected mode is off, as in the official container image. */
+/** Reads a Redis node. Protected mode defaults to off, as in the official container image. */
 function readRedis(name: string, entry: YamlEntry, container: Container, problems: Problems): RedisDraft {
   const config = defaultRedisConfig();
   config.protectedMode = false;
@@ -50,39 +50,41 @@ function readSentinel(
   return { node: { kind: 'sentinel', name, config, ...container, at: entry.keyAt }, places };
 }
 
-/** Reads and checks the topology. An explicit empty `sentinels` says that none are meant. */
+/**
+ * Reads and validates the topology. An explicitly empty `sentinels` declares a deployment without Sentinels.
+ */
 export function readTopology(node: YamlNode, name: string, problems: Problems): Deployment {
-  const written = { redis: entriesOf(child(node, 'redis')), sentinels: entriesOf(child(node, 'sentinels')) };
-  const names = [...written.redis, ...written.sentinels].map(([host]) => host);
+  const entries = { redis: entriesOf(child(node, 'redis')), sentinels: entriesOf(child(node, 'sentinels')) };
+  const names = [...entries.redis, ...entries.sentinels].map(([host]) => host);
   const containers = child(node, 'containers');
   const containerOf = readContainers(containers, names, problems);
-  const redis = written.redis.map(([host, entry]) => readRedis(host, entry, containerOf(host), problems));
+  const redis = entries.redis.map(([host, entry]) => readRedis(host, entry, containerOf(host), problems));
   const beforeSentinels = problems.length;
-  const sentinels = written.sentinels.map(([host, entry]) => {
-    if (redis.some((known) => known.node.name === host)) reportTaken(entry, host, problems);
+  const sentinels = entries.sentinels.map(([host, entry]) => {
+    if (redis.some((each) => each.node.name === host)) reportTaken(entry, host, problems);
     return readSentinel(host, entry, containerOf(host), problems);
   });
   const sentinelsRead = !hasErrors(problems.slice(beforeSentinels));
-  const wired = readWiring(child(node, 'wiring'), names, problems);
-  const read: DeploymentDraft = {
+  const network = readWiring(child(node, 'wiring'), names, problems);
+  const unchecked: DeploymentDraft = {
     file: node.at.file,
     redis,
     sentinels,
-    ...wired,
+    ...network,
     problems,
   };
   const boxes = readBoxes(child(node, 'boxes'), names, problems);
-  const draft = checkStructure(read, sentinelsRead, child(node, 'sentinels') === undefined);
+  const draft = checkStructure(unchecked, sentinelsRead, child(node, 'sentinels') === undefined);
   if (!hasErrors(problems)) {
     checkAddresses(draft);
     tellFindings(draft, boxes, null);
   }
   return {
     name,
-    redis: draft.redis.map((known) => known.node),
-    sentinels: sentinels.map((known) => known.node),
+    redis: draft.redis.map((each) => each.node),
+    sentinels: sentinels.map((each) => each.node),
     boxes,
-    ...wired,
+    ...network,
     containers: containers !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
     notes: distinct(problems).filter((problem) => problem.severity !== 'error'),

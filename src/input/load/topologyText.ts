@@ -1,4 +1,4 @@
-/** A deployment as the `topology:` of a scenario file. */
+/** Converts a deployment to the `topology:` section of a scenario file. */
 import { isIP } from 'node:net';
 import { redisLines, sentinelLines } from '../../domain/deployment/confLines.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -7,8 +7,11 @@ import { plainText } from '../../util/text/plainText.ts';
 import { containersValue } from './containers.ts';
 import { wiringValue } from './wiring.ts';
 
-/** The same lines are the same list, which YAML writes once, with an anchor. */
-function sharing(): (lines: readonly string[]) => readonly string[] {
+/**
+ * Returns a function that maps equal line lists to the same array, so that YAML writes them once, with an
+ * anchor.
+ */
+function createInterner(): (lines: readonly string[]) => readonly string[] {
   const known = new Map<string, readonly string[]>();
   return (lines) => {
     const key = lines.join('\n');
@@ -28,13 +31,13 @@ export interface TopologyValue {
 
 export function topologyValue(deployment: Deployment): TopologyValue {
   const { redis, sentinels, boxes } = deployment;
-  const shared = sharing();
+  const intern = createInterner();
   const wiring = wiringValue(deployment);
   const containers = containersValue(deployment);
   const keepsNames = !deployment.containers || deployment.keepsNames === true;
   return {
-    redis: Object.fromEntries(redis.map((node) => [node.name, shared(redisLines(node))])),
-    sentinels: Object.fromEntries(sentinels.map((node) => [node.name, shared(sentinelLines(node))])),
+    redis: Object.fromEntries(redis.map((node) => [node.name, intern(redisLines(node))])),
+    sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(sentinelLines(node))])),
     ...(containers === undefined ? {} : { containers }),
     ...(containers !== undefined && keepsNames ? { keepsNames } : {}),
     ...(boxes.size === 0 ? {} : { boxes: Object.fromEntries(boxes) }),
@@ -42,14 +45,14 @@ export function topologyValue(deployment: Deployment): TopologyValue {
   };
 }
 
-/** Without the names by which nobody calls a node: each container has several. */
+/** The scenario's deployment without unreferenced hostname aliases; each container has several. */
 export function plainlyNamed({ deployment, clients, timeline }: Scenario): Deployment {
   const { redis, sentinels, aliases } = deployment;
   const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));
   const configs = [...redis, ...sentinels].map(({ config }) => config);
-  const said = new Set(plainText([configs, clients, timeline]).match(/[\w.-]+/g));
+  const tokens = new Set(plainText([configs, clients, timeline]).match(/[\w.-]+/g));
   const needed = [...aliases].filter(
-    ([alias, node]) => nodes.has(node) && (isIP(alias) !== 0 || said.has(alias)),
+    ([alias, node]) => nodes.has(node) && (isIP(alias) !== 0 || tokens.has(alias)),
   );
   return { ...deployment, aliases: new Map(needed) };
 }

@@ -1,10 +1,10 @@
-/** How nodes reach each other, as a topology writes it: `wiring:`. */
+/** Reads and writes the `wiring:` section of a topology, which describes how nodes reach each other. */
 import { readNodes } from '../../domain/deployment/boxes.ts';
 import { type Deployment, FLAT, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
 
-/** What a deployment knows of its network. */
+/** The network-related fields of a deployment. */
 export type Wired = Pick<Deployment, 'wiring' | 'aliases' | 'addresses'>;
 
 function mapOf<Value>(node: YamlNode | undefined, read: (value: YamlNode) => Value): Map<string, Value> {
@@ -12,8 +12,8 @@ function mapOf<Value>(node: YamlNode | undefined, read: (value: YamlNode) => Val
   return new Map(entries.map(([key, { value }]) => [key, read(value)]));
 }
 
-/** Network → nodes, as written, and node → networks. */
-function turned(groups: ReadonlyMap<string, readonly string[]>): Map<string, readonly string[]> {
+/** Inverts a multimap, converting between nodes by network and networks by node. */
+function invert(groups: ReadonlyMap<string, readonly string[]>): Map<string, readonly string[]> {
   const result = new Map<string, readonly string[]>();
   for (const [group, members] of groups)
     for (const member of members) result.set(member, [...(result.get(member) ?? []), group]);
@@ -27,7 +27,7 @@ export function readWiring(node: YamlNode | undefined, names: readonly string[],
     shared: mapOf(child(node, 'machines'), nodes),
     published: mapOf(child(node, 'published'), one),
     gateway: childText(node, 'gateway') ?? FLAT.gateway,
-    networks: turned(mapOf(child(node, 'networks'), nodes)),
+    networks: invert(mapOf(child(node, 'networks'), nodes)),
   };
   return {
     wiring,
@@ -36,12 +36,12 @@ export function readWiring(node: YamlNode | undefined, names: readonly string[],
   };
 }
 
-/** Leaves out what is as usual; undefined: all of it is. */
+/** The section as plain data, without default values. Undefined if everything has its default. */
 export function wiringValue({ wiring, aliases, addresses }: Wired): Record<string, unknown> | undefined {
   const { shared, published, gateway, networks } = wiring;
-  // Who is on no network is alone on one.
-  const attached = new Map([...networks].map(([node, own]) => [node, own.length === 0 ? [node] : own]));
-  const maps = { machines: shared, published, networks: turned(attached), aliases, addresses };
+  // A node without any network is written as the only member of a network named after it.
+  const attached = new Map([...networks].map(([node, names]) => [node, names.length === 0 ? [node] : names]));
+  const maps = { machines: shared, published, networks: invert(attached), aliases, addresses };
   const given = Object.entries(maps).filter(([, map]) => map.size > 0);
   if (gateway === FLAT.gateway && given.length === 0) return undefined;
   const value = Object.fromEntries(given.map(([key, map]) => [key, Object.fromEntries(map)]));

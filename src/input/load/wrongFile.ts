@@ -1,4 +1,7 @@
-/** Files that people name by mistake: told in one sentence, before a reader of YAML complains of each line. */
+/**
+ * Rejects a path given by mistake with one clear message, before the YAML parser reports an error for every
+ * line.
+ */
 import { dirname, extname, join } from 'node:path';
 import { addError, inputError, type Problems, startOf } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
@@ -7,24 +10,27 @@ import { usualFile } from '../compose/reading/findFiles.ts';
 
 const EXPECTED = 'a docker-compose file, a folder with one, or a scenario file';
 const FOLDERS_MAX = 200;
-const YAML = /^\.(?:ya?ml|json)$/i;
+const YAML_EXTENSION = /^\.(?:ya?ml|json)$/i;
 
-function refuse(path: string, message: string, hint: string): never {
+function reject(path: string, message: string, hint: string): never {
   const problems: Problems = [];
   addError(problems, startOf(path), message, { expected: EXPECTED, hint });
   throw inputError(problems);
 }
 
-/** The compose file that is there in place of one that is not. */
-function meantInstead(path: string): string {
+/**
+ * Hint for a missing path: its folder is missing too, or a compose file exists nearby. Empty if neither
+ * applies.
+ */
+function missingPathHint(path: string): string {
   const folder = dirname(path);
   if (pathKind(folder) !== 'folder') return `there is no folder ${folder}`;
-  if (!YAML.test(extname(path))) return '';
-  const below = listFolder(folder)
+  if (!YAML_EXTENSION.test(extname(path))) return '';
+  const subfolders = listFolder(folder)
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .slice(0, FOLDERS_MAX)
     .map((name) => join(folder, name));
-  const [file] = [folder, ...below].flatMap((each) => usualFile(each) ?? []);
+  const [file] = [folder, ...subfolders].flatMap((each) => usualFile(each) ?? []);
   return file === undefined ? '' : `there is ${file}`;
 }
 
@@ -36,19 +42,19 @@ function hintFor(path: string): string {
 }
 
 export function refuseOtherFile(path: string): never {
-  return refuse(path, 'the file is neither a docker-compose file nor a scenario', hintFor(path));
+  return reject(path, 'the file is neither a docker-compose file nor a scenario', hintFor(path));
 }
 
-/** Leaves to others what is wrong in a file that may be meant. */
+/** Throws if the path is missing or is clearly not a YAML input. Other errors are left to the loaders. */
 export function refuseWrongPath(path: string): void {
   const kind = pathKind(path);
   const opened = kind === 'folder' ? null : readYamlText(path);
   if (opened === null) return;
   if ('error' in opened) {
-    if (kind === 'missing') refuse(path, opened.error, opened.hint || meantInstead(path));
+    if (kind === 'missing') reject(path, opened.error, opened.hint || missingPathHint(path));
     return;
   }
-  if (YAML.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
+  if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
   const problems: Problems = [];
   if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0) refuseOtherFile(path);
 }

@@ -1,4 +1,7 @@
-/** Run documents as they are explained: simulated ones, recordings, and imported logs. */
+/**
+ * Normalizes run results from simulations, recordings and imported logs into the one format that `explain`
+ * reads.
+ */
 import * as z from 'zod';
 import { failoversOf } from '../../domain/document/failovers.ts';
 import { refusalFields, refusalsByKind, spanSchema } from '../../domain/document/refusals.ts';
@@ -10,7 +13,7 @@ import type {
   RunDocument,
 } from '../../domain/document/runDocument.ts';
 
-/** What a recording says about its configuration; null: it does not. */
+/** The Sentinel settings of a recording. A field is null if the recording does not state it. */
 export interface RecordedSettings {
   readonly quorum: number | null;
   readonly downAfterMs: number | null;
@@ -20,11 +23,11 @@ export interface RecordedSettings {
 export type ExplainableRun = Omit<RunDocument, 'seed'> & {
   readonly seed: number | null;
   readonly settings: RecordedSettings;
-  /** What was played, as the program that wrote the document describes it. */
+  /** The description of what was run, in the format of the program that wrote the file. */
   readonly played?: unknown;
 };
 
-const word = z.union([z.string(), z.number()]);
+const argSchema = z.union([z.string(), z.number()]);
 
 const eventSchema = z.object({
   t: z.number(),
@@ -37,7 +40,7 @@ const eventSchema = z.object({
 const actionSchema = z.object({
   t: z.number(),
   do: z.string(),
-  args: z.array(z.union([word, z.array(z.string())])).default([]),
+  args: z.array(z.union([argSchema, z.array(z.string())])).default([]),
   reply: z.unknown().optional(),
 });
 
@@ -61,7 +64,7 @@ const clientSchema = z.object({
 const finalSchema = z.object({
   node: z.string().optional(),
   name: z.string().optional(),
-  /** True, or why it did not answer. */
+  /** True, or the reason why the node did not answer. */
   down: z.union([z.boolean(), z.string()]).optional(),
   role: z.string().optional(),
   master: z.string().nullish(),
@@ -83,7 +86,7 @@ const topologySchema = z.object({
   failoverTimeout: z.number().optional(),
 });
 
-/** Everything a run document may have; only its schema name and its events are asked for. */
+/** A lenient schema for run results of any origin. Only `schema` and `events` are required. */
 export const runDocumentSchema = z.object({
   schema: z.literal('sentinelsim/run/1'),
   scenario: z.string().default(''),
@@ -102,7 +105,7 @@ export const runDocumentSchema = z.object({
 
 type RawRun = z.infer<typeof runDocumentSchema>;
 
-/** Brings the dialects of recorders to one form; failovers are measured anew. */
+/** Normalizes the field names of the different recorders and recomputes the failovers from the events. */
 export function explainableRun(raw: RawRun): ExplainableRun {
   const events = [...raw.events].sort((a, b) => a.t - b.t);
   const final = raw.final.flatMap(finalOf);
@@ -112,7 +115,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     schema: 'sentinelsim/run/1',
     scenario: raw.scenario,
     about: raw.about,
-    // Only a simulation has a seed, whatever else a document says.
+    // Only a simulation has a seed; ignore a seed from any other source.
     seed: raw.source.startsWith('sentinelsim') ? (raw.seed ?? null) : null,
     source: raw.source,
     durationMs: raw.durationMs ?? Math.max(0, ...events.map(({ t }) => t)),
@@ -134,12 +137,12 @@ export function explainableRun(raw: RawRun): ExplainableRun {
 }
 
 function actionOf(action: RawRun['actions'][number]): RunAction {
-  const verb = action.do === 'cmd' ? 'command' : action.do;
-  const term = verb === 'kill' && action.args[1] === 'SIGTERM';
+  const actionName = action.do === 'cmd' ? 'command' : action.do;
+  const isSigterm = actionName === 'kill' && action.args[1] === 'SIGTERM';
   return {
     t: action.t,
-    do: term ? 'stop' : verb,
-    args: term ? action.args.slice(0, 1) : action.args,
+    do: isSigterm ? 'stop' : actionName,
+    args: isSigterm ? action.args.slice(0, 1) : action.args,
     ...(typeof action.reply === 'string' ? { reply: action.reply } : {}),
   };
 }

@@ -1,4 +1,4 @@
-/** What a schema finds wrong with a piece of a file, as diagnostics at their places. */
+/** Validates the JSON records of a file against a schema and reports violations with their positions. */
 import type * as z from 'zod';
 import type { Path } from '../../util/parsing/jsonScanner.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
@@ -6,44 +6,48 @@ import { EXPECTED, HINT, type Piece } from './pieces.ts';
 
 const ISSUES_MAX = 5;
 
-/** A document, and where it stands. */
+/** A validated document and the JSON record it came from. */
 export interface Parsed<T> {
   readonly document: T;
   readonly piece: Piece;
 }
 
 /**
- * The pieces of one file as documents. What is wrong goes to `problems`, at most five faults of a file.
- * `scenarioHint`: what to do with a scenario that was named in place of a run document.
+ * Validates the records of one file and returns the valid ones. At most five violations per file are added to
+ * `problems`.
+ * @param scenarioHint the hint to show if a scenario was given instead of a run result.
  */
 export function parsePieces<T>(
-  pieces: readonly Piece[],
+  records: readonly Piece[],
   schema: z.ZodType<T>,
   scenarioHint: string,
   problems: Problems,
 ): Parsed<T>[] {
   let issuesLeft = ISSUES_MAX;
-  return pieces.flatMap((piece) => {
-    const result = schema.safeParse(piece.value);
-    if (result.success) return [{ document: result.data, piece }];
+  return records.flatMap((record) => {
+    const result = schema.safeParse(record.value);
+    if (result.success) return [{ document: result.data, piece: record }];
     const issues = result.error.issues.slice(0, issuesLeft);
     issuesLeft -= issues.length;
-    for (const issue of issues) addFault(piece, issue, scenarioHint, problems);
+    for (const issue of issues) addSchemaError(record, issue, scenarioHint, problems);
     return [];
   });
 }
 
-function addFault(piece: Piece, issue: z.core.$ZodIssue, scenarioHint: string, problems: Problems): void {
-  const found = valueAt(piece.value, issue.path);
-  const isWhole = issue.path.length === 0;
-  const concernsKind = isWhole || issue.path[0] === 'schema';
-  const complaint = isWhole
-    ? ''
-    : `: ${pathText(issue.path)} is ${found === undefined ? 'missing' : 'wrong'}`;
-  addError(problems, piece.at(issue.path), `not a run document${complaint}`, {
+function addSchemaError(
+  record: Piece,
+  issue: z.core.$ZodIssue,
+  scenarioHint: string,
+  problems: Problems,
+): void {
+  const found = valueAt(record.value, issue.path);
+  const isRoot = issue.path.length === 0;
+  const concernsKind = isRoot || issue.path[0] === 'schema';
+  const detail = isRoot ? '' : `: ${pathText(issue.path)} is ${found === undefined ? 'missing' : 'wrong'}`;
+  addError(problems, record.at(issue.path), `not a run document${detail}`, {
     found: found === undefined ? '' : JSON.stringify(found),
     expected: concernsKind ? EXPECTED : expectedText(issue),
-    hint: isScenario(piece.value) ? scenarioHint : concernsKind ? HINT : '',
+    hint: isScenario(record.value) ? scenarioHint : concernsKind ? HINT : '',
   });
 }
 
@@ -60,7 +64,7 @@ function valueAt(value: unknown, path: Path): unknown {
   return found;
 }
 
-/** `events[3].t`. */
+/** Formats a path such as `events[3].t`. */
 function pathText(path: Path): string {
   return path
     .map((key, index) => (typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${String(key)}`))

@@ -1,4 +1,7 @@
-/** Files of run documents: one document, a list of them, `{ "runs": [...] }`, or one a line. */
+/**
+ * Splits a file of run results into records. Accepts one JSON document, an array, `{ "runs": [...] }` or JSON
+ * Lines.
+ */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { jsonFault, memberOffsets, offsetOf } from '../../util/parsing/jsonPlaces.ts';
 import type { Path } from '../../util/parsing/jsonScanner.ts';
@@ -6,60 +9,63 @@ import { addError, type Problems, startOf } from '../../util/parsing/problems.ts
 import { readText } from '../../util/parsing/source.ts';
 
 const FILE_BYTES_MAX = 268_435_456;
-const BROKEN_LINES_MAX = 5;
-const FOUND_MAX = 40;
+const SYNTAX_ERRORS_MAX = 5;
+const EXCERPT_LENGTH_MAX = 40;
 
 export const EXPECTED = 'a run document ("schema": "sentinelsim/run/1"), a list of them, or one a line';
 export const HINT = 'sentinelsim run … --out FILE, sentinelsim import and npm run record write such files';
 
-/** One JSON value of a file. */
+/** One JSON value of a file, expected to be a run result. */
 export interface Piece {
   readonly file: string;
   readonly value: unknown;
-  /** Where the value at a path stands, or the nearest one around it. */
+  /** The position of the value at `path`, or of its nearest existing ancestor. */
   readonly at: (path: Path) => Position;
 }
 
-/** A text that begins on this line of its file. */
-interface Part {
+/** A section of a file's text and the line on which it starts. */
+interface TextChunk {
   readonly file: string;
   readonly text: string;
   readonly line: number;
 }
 
-/** The pieces of a file of at most 256 MiB; none when it cannot be read or is not JSON, which goes to `problems`. */
+/**
+ * Reads the records of a file of at most 256 MiB. If it is unreadable or not JSON, adds errors to `problems`
+ * and returns none.
+ */
 export function readPieces(file: string, problems: Problems): Piece[] {
   const opened = readText(file, FILE_BYTES_MAX);
   if ('error' in opened) {
     addError(problems, startOf(file), opened.error, { expected: EXPECTED, hint: opened.hint });
     return [];
   }
-  const found: Problems = [];
-  const pieces = piecesOf({ file, text: opened.text, line: 1 }, found);
-  problems.push(...found.slice(0, BROKEN_LINES_MAX));
-  if (found.length > 0) return [];
-  if (pieces.length === 0) {
+  const errors: Problems = [];
+  const records = recordsOf({ file, text: opened.text, line: 1 }, errors);
+  problems.push(...errors.slice(0, SYNTAX_ERRORS_MAX));
+  if (errors.length > 0) return [];
+  if (records.length === 0) {
     addError(problems, startOf(file), 'there is no run in this file', { expected: EXPECTED, hint: HINT });
   }
-  return pieces;
+  return records;
 }
 
-function piecesOf(whole: Part, problems: Problems): Piece[] {
+function recordsOf(whole: TextChunk, problems: Problems): Piece[] {
   const parsed = parse(whole.text);
   if (parsed !== null) return split(whole, parsed.value);
   const lines = linesOf(whole);
-  if (!isOneALine(lines)) {
-    addBroken(whole, problems);
+  if (!isJsonLines(lines)) {
+    addSyntaxError(whole, problems);
     return [];
   }
   return lines.flatMap((line) => {
     const each = parse(line.text);
-    if (each === null) addBroken(line, problems);
+    if (each === null) addSyntaxError(line, problems);
     return each === null ? [] : split(line, each.value);
   });
 }
 
-/** Null when it is not JSON. */
+/** Parses JSON. Null if the text is invalid. */
 function parse(text: string): { readonly value: unknown } | null {
   try {
     return { value: JSON.parse(text) };
@@ -68,35 +74,37 @@ function parse(text: string): { readonly value: unknown } | null {
   }
 }
 
-/** Without blank ones. */
-function linesOf({ file, text }: Part): Part[] {
+/** The non-blank lines of a text. */
+function linesOf({ file, text }: TextChunk): TextChunk[] {
   const lines = text.split('\n').map((line, index) => ({ file, text: line, line: index + 1 }));
   return lines.filter((line) => line.text.trim() !== '');
 }
 
-/** The first line is a whole document, and others follow. */
-function isOneALine(lines: readonly Part[]): boolean {
+/** Whether the text looks like JSON Lines: the first of several lines is a complete document. */
+function isJsonLines(lines: readonly TextChunk[]): boolean {
   const [first] = lines;
   return first !== undefined && lines.length > 1 && /^\s*[{[]/.test(first.text) && parse(first.text) !== null;
 }
 
-function addBroken(part: Part, problems: Problems): void {
-  const { offset, expected } = jsonFault(part.text)!;
-  const [found = ''] = part.text.slice(offset, offset + FOUND_MAX).split('\n');
-  addError(problems, positionOf(part, offset), 'the file is not JSON', {
-    found: offset === part.text.length ? 'the end of the text' : found,
-    expected: part.text.trim() === '' ? EXPECTED : expected,
+function addSyntaxError(chunk: TextChunk, problems: Problems): void {
+  const { offset, expected } = jsonFault(chunk.text)!;
+  const [found = ''] = chunk.text.slice(offset, offset + EXCERPT_LENGTH_MAX).split('\n');
+  addError(problems, positionOf(chunk, offset), 'the file is not JSON', {
+    found: offset === chunk.text.length ? 'the end of the text' : found,
+    expected: chunk.text.trim() === '' ? EXPECTED : expected,
     hint: HINT,
   });
 }
 
-/** The members of a list of runs each know where they begin only once somebody asks. */
-function split(part: Part, value: unknown): Piece[] {
-  const { file, text } = part;
+/**
+ * Splits a list of runs into records. Their offsets are computed lazily, when a position is first requested.
+ */
+function split(chunk: TextChunk, value: unknown): Piece[] {
+  const { file, text } = chunk;
   const runs = (value as { readonly runs?: unknown } | null)?.runs;
   const [members, path]: [unknown, Path] = Array.isArray(value) ? [value, []] : [runs, ['runs']];
   if (!Array.isArray(members)) {
-    return [{ file, value, at: (inner) => positionOf(part, offsetOf(text, 0, inner)) }];
+    return [{ file, value, at: (inner) => positionOf(chunk, offsetOf(text, 0, inner)) }];
   }
   let starts: readonly number[] | null = null;
   return members.map((member: unknown, index) => ({
@@ -104,12 +112,12 @@ function split(part: Part, value: unknown): Piece[] {
     value: member,
     at: (inner) => {
       starts ??= memberOffsets(text, path);
-      return positionOf(part, offsetOf(text, starts[index]!, inner));
+      return positionOf(chunk, offsetOf(text, starts[index]!, inner));
     },
   }));
 }
 
-function positionOf({ file, text, line }: Part, offset: number): Position {
+function positionOf({ file, text, line }: TextChunk, offset: number): Position {
   let lines = 0;
   let start = 0;
   for (let end = text.indexOf('\n'); end >= 0 && end < offset; end = text.indexOf('\n', start)) {

@@ -1,4 +1,4 @@
-/** From a file to the run document in it. */
+/** Reads one run result from a file. */
 import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
 import { type ExplainableRun, explainableRun, runDocumentSchema } from './dialects.ts';
 import { parsePieces } from './faults.ts';
@@ -8,16 +8,16 @@ const SCENARIO_HINT = 'a scenario is a YAML file: give it the ending .yaml';
 const SEEDS_SHOWN_MAX = 10;
 
 /**
- * The run document in a file: the only one, the one with this seed, or the first of several.
- * @returns the document and how many the file holds.
- * @throws InputError with what is wrong with the file or the document.
+ * Reads the run with the given seed, or the first run if `seed` is null.
+ * @returns the run, and in `of` the number of runs in the file.
+ * @throws InputError if the file or the run is invalid.
  */
 export function readRunDocument(file: string, seed: number | null): { run: ExplainableRun; of: number } {
   const problems: Problems = [];
-  const pieces = readPieces(file, problems);
+  const records = readPieces(file, problems);
   throwErrors(problems);
-  const chosen = seed === null ? pieces[0] : pieces.find(({ value }) => seedOf(value) === seed);
-  if (chosen === undefined) addNoSuchSeed(file, seed, pieces, problems);
+  const chosen = seed === null ? records[0] : records.find(({ value }) => seedOf(value) === seed);
+  if (chosen === undefined) addNoSuchSeed(file, seed, records, problems);
   const [parsed] = parsePieces(
     chosen === undefined ? [] : [chosen],
     runDocumentSchema,
@@ -25,16 +25,16 @@ export function readRunDocument(file: string, seed: number | null): { run: Expla
     problems,
   );
   throwErrors(problems);
-  return { run: explainableRun(parsed!.document), of: pieces.length };
+  return { run: explainableRun(parsed!.document), of: records.length };
 }
 
 function addNoSuchSeed(
   file: string,
   seed: number | null,
-  pieces: readonly Piece[],
+  records: readonly Piece[],
   problems: Problems,
 ): void {
-  const seeds = pieces.map(({ value }) => seedOf(value)).filter((each) => each !== undefined);
+  const seeds = records.map(({ value }) => seedOf(value)).filter((each) => each !== undefined);
   const more = seeds.length > SEEDS_SHOWN_MAX ? ' …' : '';
   addError(problems, startOf(file), `no run with seed ${seed} in this file`, {
     found: seeds.length === 0 ? 'no seeds' : `seeds ${seeds.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`,

@@ -21,7 +21,7 @@ function load(services: string, files: Files = {}, rest = '') {
 }
 
 describe('loadDeployment', () => {
-  test('the mended example is one master, two replicas and three sentinels, with its known doubts', () => {
+  test('the fixed example loads as one master, two replicas and three Sentinels, with the expected warnings', () => {
     const deployment = loadDeployment('examples/redis-ha');
     expect(deployment.redis.map(({ name, configFile }) => [name, configFile])).toEqual([
       ['redis-master', 'read-only'],
@@ -37,7 +37,7 @@ describe('loadDeployment', () => {
     expect(deployment.notes.map(({ rule }) => rule)).toEqual(['roles-not-kept', 'min-replicas-master-only']);
   });
 
-  test('the example as written says why it cannot start', () => {
+  test('the unfixed example reports why it cannot start', () => {
     const messages = diagnosticsOf(() => loadDeployment('examples/redis-ha-as-written')).map(
       ({ message }) => message,
     );
@@ -47,7 +47,7 @@ describe('loadDeployment', () => {
     );
   });
 
-  test('options on the command line win over the file', () => {
+  test('command-line options override the configuration file', () => {
     const { redis } = load(
       '  r1: { image: redis, command: ["redis-server", "/r.conf", "--port", "6379", "--save", ""], volumes: ["./r.conf:/r.conf"] }\n',
       { 'r.conf': 'port 7000\nrequirepass x\n' },
@@ -56,7 +56,7 @@ describe('loadDeployment', () => {
     expect(redis[0]!.configFile).toBe('not-replaceable');
   });
 
-  test('variables come from .env and have defaults', () => {
+  test('variables come from .env and support defaults', () => {
     const { redis } = load(
       '  r1: { image: redis, command: "redis-server --requirepass $\u007bPW} --hz $\u007bHZ:-50}" }\n',
       {
@@ -66,7 +66,7 @@ describe('loadDeployment', () => {
     expect(redis[0]!.config).toMatchObject({ requirepass: 'topsecret', hz: 50 });
   });
 
-  test('merge keys, extends, inline configs, several names and fixed addresses', () => {
+  test('supports merge keys, extends, inline configs, aliases and static addresses', () => {
     const deployment = load(
       `  r1: &base
     image: redis
@@ -103,7 +103,7 @@ describe('loadDeployment', () => {
     });
   });
 
-  test('a container that copies a template before it starts owns its file', () => {
+  test('a configuration file copied from a template at startup is writable', () => {
     const { sentinels } = load(
       `  r1: { image: redis }
   s2:
@@ -118,7 +118,7 @@ describe('loadDeployment', () => {
     ]);
   });
 
-  test('images that are configured by their environment', () => {
+  test('Bitnami images are configured from environment variables', () => {
     const { redis, sentinels } = load(
       `  r1: { image: "bitnami/redis:7.0", environment: { REDIS_REPLICATION_MODE: master, REDIS_PASSWORD: pw } }
   r2: { image: "bitnami/redis:7.0", environment: [REDIS_REPLICATION_MODE=slave, REDIS_MASTER_HOST=r1, REDIS_MASTER_PASSWORD=pw, REDIS_PASSWORD=pw] }
@@ -165,7 +165,7 @@ describe('loadDeployment', () => {
       'sentinel-state-lost',
       `  r1: { image: redis }\n  s2: { image: redis, command: redis-sentinel /c.conf, volumes: ["./s1/sentinel.conf:/c.conf"] }\n`,
     ],
-  ])('%s is a warning', (rule, services) => {
+  ])('reports %s as a warning', (rule, services) => {
     const files = { 'id/sentinel.conf': `${SENTINEL_CONF}sentinel myid ${'b'.repeat(40)}\n` };
     const { notes } = load(services, files);
     expect(notes.map(({ severity, message }) => `${severity} ${message}`).join('\n')).toMatch(
@@ -174,7 +174,7 @@ describe('loadDeployment', () => {
   });
 });
 
-test('images built from folders beside that of the compose file are found within one repository', () => {
+test('an image folder next to the compose folder is found only inside a repository', () => {
   const files = {
     'deploy/compose.yaml':
       'services:\n  r1: { image: "redis:7.2" }\n  watch: { image: "somebody/sentinel-of-r1:1" }\n',
@@ -183,6 +183,8 @@ test('images built from folders beside that of the compose file are found within
   };
   const repository = writeFiles({ ...files, '.git/HEAD': '' });
   expect(loadDeployment(`${repository}/deploy`).sentinels.map(({ name }) => name)).toEqual(['watch']);
-  const others = writeFiles(files);
-  expect(diagnosticsOf(() => loadDeployment(`${others}/deploy`))[0]!.message).toContain('is not known');
+  const withoutRepository = writeFiles(files);
+  expect(diagnosticsOf(() => loadDeployment(`${withoutRepository}/deploy`))[0]!.message).toContain(
+    'is not known',
+  );
 });

@@ -4,12 +4,12 @@ import { accepted, read, refused } from './project.ts';
 
 const REDIS = 'services:\n  r: { image: redis }\n';
 
-function images(...given: Parameters<typeof accepted>) {
-  return accepted(...given).services.map(({ name, image }) => `${name} ${image}`);
+function images(...args: Parameters<typeof accepted>) {
+  return accepted(...args).services.map(({ name, image }) => `${name} ${image}`);
 }
 
-describe('which files make up a project', () => {
-  test('compose.yaml comes before docker-compose.yml, and the override file over it', () => {
+describe('project file discovery and merging', () => {
+  test('compose.yaml takes precedence over docker-compose.yml, and the override file is applied', () => {
     const files = {
       'docker-compose.yml': 'services:\n  old: { image: old }\n',
       'compose.yaml': REDIS,
@@ -20,7 +20,7 @@ describe('which files make up a project', () => {
     expect(images(files, ['compose.yaml', 'docker-compose.yml'])).toEqual(['r redis', 'old old']);
   });
 
-  test('COMPOSE_FILE, COMPOSE_PATH_SEPARATOR and COMPOSE_PROJECT_NAME of .env are followed', () => {
+  test('COMPOSE_FILE, COMPOSE_PATH_SEPARATOR and COMPOSE_PROJECT_NAME in .env are honoured', () => {
     const project = accepted({
       '.env': 'COMPOSE_FILE=a.yml;sub/b.yml\nCOMPOSE_PATH_SEPARATOR=;\nCOMPOSE_PROJECT_NAME=shop\n',
       'a.yml': REDIS,
@@ -31,7 +31,7 @@ describe('which files make up a project', () => {
     expect(project.services.map(({ image }) => image)).toEqual(['redis', 'x:shop']);
   });
 
-  test('a file alone stands for all that is read with it, unless it is not what Compose would begin with', () => {
+  test('naming the first default file loads all default files; naming another loads only that one', () => {
     const files = {
       '.env': 'COMPOSE_FILE=a.yml:b.yml\n',
       'a.yml': REDIS,
@@ -41,11 +41,11 @@ describe('which files make up a project', () => {
     expect(images(files, ['b.yml'])).toEqual(['s x']);
   });
 
-  test('a file in UTF-16 with a byte-order mark, as PowerShell saves it', () => {
+  test('a UTF-16 file with a byte-order mark, as PowerShell saves it, is read', () => {
     expect(images({ 'compose.yaml': Buffer.from(`\uFEFF${REDIS}`, 'utf16le') })).toEqual(['r redis']);
   });
 
-  test('a folder whose only compose file has another name', () => {
+  test('a single compose file with a non-default name is used; two are an error', () => {
     const files = { 'docker-compose-redis.yml': REDIS, 'prometheus.yml': 'global: {}\n' };
     expect(basename(accepted(files).file)).toBe('docker-compose-redis.yml');
     const { project, problems } = read({ ...files, 'docker-compose-sentinel.yml': REDIS });
@@ -53,12 +53,12 @@ describe('which files make up a project', () => {
     expect(problems[0]).toMatchObject({ found: 'docker-compose-redis.yml, docker-compose-sentinel.yml' });
   });
 
-  test('name: names the project, as Compose writes it', () => {
+  test('the project name is normalized as Compose does', () => {
     expect(accepted({ 'compose.yaml': `name: \${N:-My Shop!}\n${REDIS}` }).name).toBe('myshop');
     expect(accepted({ 'My.App/compose.yaml': REDIS }, ['My.App']).name).toBe('myapp');
   });
 
-  test('several files: maps join, lists grow, volumes by target, commands are replaced', () => {
+  test('merging files joins mappings, appends lists, matches volumes by target and replaces commands', () => {
     const base = `services:
   r:
     image: redis
@@ -68,14 +68,14 @@ describe('which files make up a project', () => {
     volumes: ["./a:/conf", "data:/data"]
 volumes: { data: }
 `;
-    const over = `services:
+    const override = `services:
   r:
     command: redis-server /b.conf
     environment: { B: 3 }
     ports: ["6380:6379"]
     volumes: ["./b:/conf:ro"]
 `;
-    const [service] = accepted({ 'a.yml': base, 'b.yml': over }, ['a.yml', 'b.yml']).services;
+    const [service] = accepted({ 'a.yml': base, 'b.yml': override }, ['a.yml', 'b.yml']).services;
     expect(service!.command!.words).toEqual(['redis-server', '/b.conf']);
     expect([...service!.environment]).toEqual([
       ['A', '1'],
@@ -88,7 +88,7 @@ volumes: { data: }
     ]);
   });
 
-  test('!reset removes and !override replaces what the first file says', () => {
+  test('!reset removes and !override replaces values of the first file', () => {
     const files = {
       'compose.yaml': 'services:\n  r: { image: redis, ports: ["1:1"], environment: { A: 1 }, command: x }\n',
       'compose.override.yaml':
@@ -100,7 +100,7 @@ volumes: { data: }
 });
 
 describe('include', () => {
-  test('paths and variables are those of the included file; a list is one project over another', () => {
+  test('an included file has its own paths and variables, and a path list is merged in order', () => {
     const project = accepted({
       'compose.yaml': 'include:\n  - sub/redis.yml\n  - path: [one.yml, two.yml]\n    env_file: two.env\n',
       'sub/.env': 'TAG=7\n',
@@ -116,14 +116,14 @@ describe('include', () => {
     expect(project.services[0]!.mounts[0]!.source).toBe(`${project.folder}/sub/conf`);
   });
 
-  test('files that include each other are refused', () => {
+  test('cyclic includes are rejected', () => {
     const files = { 'compose.yaml': 'include: [b.yml]\n', 'b.yml': 'include:\n  - compose.yaml\n' };
     expect(refused(files)).toContain('2:5 files include each other in a circle');
   });
 });
 
 describe('extends', () => {
-  test('a chain through another file, whose paths start from there', () => {
+  test('a chain through another file resolves paths relative to that file', () => {
     const project = accepted({
       'compose.yaml':
         'services:\n  r:\n    extends: { file: lib/a.yml, service: a }\n    environment: { B: 2 }\n',
@@ -135,7 +135,7 @@ describe('extends', () => {
     expect(service).toMatchObject({ image: 'redis', build: { context: `${project.folder}/lib/img` } });
   });
 
-  test('circles and services that are not there are refused', () => {
+  test('cycles and missing base services are rejected', () => {
     const text =
       'services:\n  a: { image: x, extends: b }\n  b: { extends: { service: a } }\n  c: { extends: reddis }\n';
     expect(refused({ 'compose.yaml': `${text}  redis: { image: redis }\n` })).toEqual([
@@ -154,7 +154,7 @@ describe('profiles', () => {
 `,
   };
 
-  test('services start only when their profile is asked for; the others are still known', () => {
+  test('a service starts only if its profile is active; the others are listed as inactive', () => {
     const plain = accepted(files);
     expect(plain.services.map(({ name }) => name)).toEqual(['r']);
     expect(plain.inactive.map(({ name, profiles }) => [name, profiles])).toEqual([
@@ -167,7 +167,7 @@ describe('profiles', () => {
     expect(names(accepted(files, ['.'], ['*']))).toEqual(['r', 's1', 'cli']);
   });
 
-  test('a service that depends on one without its profile is refused, with the profile', () => {
+  test('a dependency on an inactive service is rejected with a hint that names the profile', () => {
     const text = 'services:\n  a: { image: x, depends_on: [b] }\n  b: { image: x, profiles: [ha] }\n';
     const { project, problems } = read({ 'compose.yaml': text });
     expect(project).toBeNull();
@@ -175,7 +175,7 @@ describe('profiles', () => {
   });
 });
 
-describe('files that take too much', () => {
+describe('resource limits', () => {
   const redis = 'services:\n  r: { image: redis }\n';
   const lines = (count: number, line: (i: number) => string) =>
     Array.from({ length: count }, (_, i) => line(i)).join('');
@@ -185,15 +185,15 @@ describe('files that take too much', () => {
       'nested aliases',
       `x-a: &a0 [1, 2]\n${lines(30, (i) => `x-${i}: &a${i + 1} [*a${i}, *a${i}]\n`)}${redis}`,
     ],
-    ['an alias of itself', `x-a: &a [*a]\n${redis}`],
-    ['open brackets', `${redis}x-a: ${'['.repeat(100_000)}\n`],
+    ['a self-referencing alias', `x-a: &a [*a]\n${redis}`],
+    ['unclosed brackets', `${redis}x-a: ${'['.repeat(100_000)}\n`],
     ['nested variables', `${redis}x-a: "${'${A:-'.repeat(900)}${'}'.repeat(900)}"\n`],
-    ['a long file', `${redis}#${'x'.repeat(1_100_000)}\n`],
-  ])('%s end with an error', (_, text) => {
+    ['an oversized comment', `${redis}#${'x'.repeat(1_100_000)}\n`],
+  ])('input with %s is rejected with one error', (_, text) => {
     expect(refused({ 'compose.yaml': text })).toHaveLength(1);
   });
 
-  test('files that include two others each, and variables that double', () => {
+  test('exponentially growing includes and variables are rejected', () => {
     const files = Object.fromEntries(
       Array.from({ length: 30 }, (_, i) => [`${i}.yml`, `include: [${i + 1}.yml, ${i + 1}.yml]\n`]),
     );

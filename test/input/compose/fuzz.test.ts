@@ -33,8 +33,8 @@ secrets: { pw: { environment: PW } }
 configs: { c: { content: "x" } }
 `;
 
-/** Words of the seed and signs of YAML, so that many mutations are still YAML. */
-const PIECES = [
+/** Words from the seed file and YAML punctuation, so that many mutations are still valid YAML. */
+const TOKENS = [
   ...new Set(SEED.match(/\w+/g)!),
   ...'{}[]:,&*!\'"$%|>~-#',
   ': ',
@@ -47,17 +47,19 @@ const PIECES = [
 const edit = fc.record({
   at: fc.nat(),
   remove: fc.nat({ max: 10 }),
-  insert: fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...PIECES) }, fc.string({ maxLength: 5 })),
+  insert: fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...TOKENS) }, fc.string({ maxLength: 5 })),
 });
 
-test('mutated projects are read, or refused with errors at real places', { timeout: 120_000 }, () => {
+test('a mutated project is either read or rejected with errors at valid positions', {
+  timeout: 120_000,
+}, () => {
   const folder = temporaryFolder();
   const file = join(folder, 'compose.yaml');
   const property = fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {
     let text = SEED;
     for (const { at, remove, insert } of edits) {
-      const place = at % (text.length + 1);
-      text = text.slice(0, place) + insert + text.slice(place + remove);
+      const offset = at % (text.length + 1);
+      text = text.slice(0, offset) + insert + text.slice(offset + remove);
     }
     writeFileSync(file, text);
     const problems: Diagnostic[] = [];
@@ -66,7 +68,7 @@ test('mutated projects are read, or refused with errors at real places', { timeo
     for (const { at } of problems) expect(at.line > 0 && at.column > 0).toBe(true);
   });
   fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 300) });
-  // Nothing is ever written.
+  // Reading must not create or truncate any file.
   expect(readdirSync(folder)).toEqual(['compose.yaml']);
   expect(readFileSync(file, 'utf8')).not.toBe('');
 });

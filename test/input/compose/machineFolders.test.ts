@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.ts';
 
-const KILNS = 'test/deployments/file-for-each-machine';
+const FIXTURE = 'test/deployments/file-for-each-machine';
 
-/** A machine with a server and a Sentinel, on the network of the host. */
+/** The compose file of a machine with a Redis server and a Sentinel, both using host networking. */
 function machine(master: string, replicaof = ''): string {
   return `
 services:
@@ -20,25 +20,25 @@ configs:
 `;
 }
 
-describe('machines with a compose file each', () => {
-  test('each folder is a machine with the address that applications are given', () => {
-    const { wiring, addresses } = loadDeployment(KILNS);
+describe('one compose file per machine', () => {
+  test('each folder is a machine, with its address taken from the application settings', () => {
+    const { wiring, addresses } = loadDeployment(FIXTURE);
     expect(wiring.shared.get('kiln-2')).toEqual(['kiln-2-data', 'kiln-2-watch']);
     expect([...addresses.values()]).toEqual(['10.31.0.1', '10.31.0.2', '10.31.0.3']);
   });
 
-  test('who names one machine has the others read, too', () => {
-    const { redis, notes } = loadDeployment(join(KILNS, 'kiln-2'));
+  test('loading the folder of one machine also loads the others', () => {
+    const { redis, notes } = loadDeployment(join(FIXTURE, 'kiln-2'));
     expect(redis.map(({ name }) => name)).toEqual(['kiln-1-data', 'kiln-2-data', 'kiln-3-data']);
     expect(JSON.stringify(notes)).toContain('this is one machine of several');
   });
 
-  test('--hosts says where they are', () => {
+  test('--hosts sets the address of a machine', () => {
     const hosts = new Map([['kiln-3', '10.31.0.9']]);
-    expect(loadDeployment(KILNS, { hosts }).addresses.get('kiln-3-data')).toBe('10.31.0.9');
+    expect(loadDeployment(FIXTURE, { hosts }).addresses.get('kiln-3-data')).toBe('10.31.0.9');
   });
 
-  test('projects with masters of their own are no machines of one cluster', () => {
+  test('projects with different masters are not merged into one cluster', () => {
     const files: Files = {
       'a/compose.yaml': machine('10.0.0.1'),
       'b/compose.yaml': machine('10.0.0.2'),

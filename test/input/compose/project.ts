@@ -1,4 +1,4 @@
-/** Compose projects for a test. */
+/** Test helpers that write a compose project to a temporary folder and read it. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { ComposeProject, ComposeService } from '../../../src/input/compose/project.ts';
@@ -7,13 +7,16 @@ import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { type Files, writeFiles } from '../../support/workspace.ts';
 
 export interface Read {
-  /** Paths below the folder of the test begin with `./`. */
+  /** Null if the project was rejected. */
   readonly project: ComposeProject | null;
   readonly problems: readonly Diagnostic[];
   readonly folder: string;
 }
 
-/** Reads the folder of these files, or those that are named. */
+/**
+ * Writes `files` and reads the project. `names` lists the compose files to read and defaults to the whole
+ * folder.
+ */
 export function read(files: Files, names: readonly string[] = ['.'], profiles: readonly string[] = []): Read {
   const folder = writeFiles(files);
   const problems: Diagnostic[] = [];
@@ -21,7 +24,7 @@ export function read(files: Files, names: readonly string[] = ['.'], profiles: r
   return { project: readProject(paths, { profiles }, problems), problems, folder };
 }
 
-/** A project that is read without an error. */
+/** Reads a project and asserts that there are no errors. */
 export function accepted(
   files: Files,
   names?: readonly string[],
@@ -32,18 +35,20 @@ export function accepted(
   return project!;
 }
 
-/** The services of a compose file, indented by two blanks. */
+/** Reads the services defined by `text`, which must be indented by two spaces. */
 export function services(text: string, files: Files = {}): ReadonlyMap<string, ComposeService> {
   const project = accepted({ 'compose.yaml': `services:\n${text}`, ...files });
   return new Map(project.services.map((service) => [service.name, service]));
 }
 
-/** The service `r` of image redis with these lines, indented by four blanks. */
+/**
+ * Reads a service `r` with the image `redis` and the extra `lines`, which must be indented by four spaces.
+ */
 export function service(lines: string, files: Files = {}): ComposeService {
   return services(`  r:\n    image: redis\n${lines}`, files).get('r')!;
 }
 
-/** `line:column message` of all errors. */
+/** Asserts that the project is rejected and returns its errors as `line:column message`. */
 export function refused(files: Files, names?: readonly string[]): readonly string[] {
   const { project, problems } = read(files, names);
   expect(project).toBeNull();

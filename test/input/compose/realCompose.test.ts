@@ -1,15 +1,15 @@
-/** What `docker compose config` of Compose 5.5.1 made of these files. */
+/** The expectations in this file come from running `docker compose config` with Compose 5.5.1. */
 import { describe, expect, test } from 'vitest';
 import { accepted, read, service } from './project.ts';
 
-function refusalsOf(lines: string): readonly string[] {
+function rejectionReasons(lines: string): readonly string[] {
   const text = `services:\n  m: { image: redis }\n  r:\n    image: redis\n    ${lines}\n`;
   const { project, problems } = read({ 'compose.yaml': text });
   expect(project).not.toBeNull();
   return problems.flatMap(({ message }) => /^Docker Compose refuses the file: (.*)/.exec(message)?.[1] ?? []);
 }
 
-describe('a value that Compose refuses is read as it is meant, and told', () => {
+describe('a value that Compose rejects is read as intended, with a warning', () => {
   test.each([
     [
       'command: [redis-server, --port, 6379]',
@@ -35,9 +35,9 @@ describe('a value that Compose refuses is read as it is meant, and told', () => 
       'scale: 2\n    deploy: { replicas: 2 }',
     ],
     ['ports: ["localhost:6379:6379"]', 'localhost is no address', 'ports: ["::1:6379:6379"]'],
-  ])('%s: %s', (refused, why, taken) => {
-    expect(refusalsOf(refused)).toEqual([why]);
-    expect(refusalsOf(taken)).toEqual([]);
+  ])('%s warns: %s', (invalid, reason, valid) => {
+    expect(rejectionReasons(invalid)).toEqual([reason]);
+    expect(rejectionReasons(valid)).toEqual([]);
   });
 });
 
@@ -48,20 +48,20 @@ test.each([
   ['1234567890123456789', '1234567890123456789'],
   ['123456.0', '123456'],
   ['00000', '0'],
-])('a password %s without quotes reaches the container as %s', (written, given) => {
-  expect(service(`    environment: { P: ${written} }`).environment.get('P')).toBe(given);
+])('the unquoted password %s reaches the container as %s', (yaml, expected) => {
+  expect(service(`    environment: { P: ${yaml} }`).environment.get('P')).toBe(expected);
 });
 
-test('of two volumes at one place the later counts, however the place is written', () => {
+test('the later of two volumes with the same target wins, ignoring a trailing slash', () => {
   const { mounts } = service('    volumes: ["./one:/conf", "./two:/conf/"]');
   expect(mounts.map(({ source }) => source?.split('/').at(-1))).toEqual(['two']);
 });
 
-test('port 0 of the host is any free one', () => {
+test('host port 0 means any free port', () => {
   expect(service('    ports: ["0:6379"]').ports).toMatchObject([{ published: null, target: 6379 }]);
 });
 
-test('a variable that a later file only names loses the value of the earlier one', () => {
+test('a variable listed without a value in a later file loses its earlier value', () => {
   const { services } = accepted({
     'compose.yaml': 'services:\n  r: { image: redis, environment: [A=1, B=2] }\n',
     'compose.override.yaml': 'services:\n  r: { environment: [A] }\n',

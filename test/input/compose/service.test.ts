@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { readYaml, toPlain } from '../../../src/util/parsing/yamlTree.ts';
 import { accepted, errorsOf, read, refused, service, services } from './project.ts';
 
-/** Target → what is mounted there, `:ro` at the end. */
+/**
+ * Maps each mount target to its source or content, with `:ro` appended if read-only. Also returns the
+ * service's errors.
+ */
 function mountsOf(lines: string, rest = '', files = {}) {
   const text = `services:\n  r:\n    image: redis\n${lines}${rest}`;
   const project = accepted({ 'compose.yaml': text, ...files });
@@ -15,7 +18,7 @@ function mountsOf(lines: string, rest = '', files = {}) {
 }
 
 describe('mounts', () => {
-  test('short and long volumes, by path, name or nothing', () => {
+  test('bind, named and anonymous volumes are read in short and long syntax', () => {
     const lines = `    tmpfs: /run
     volumes:
       - ./conf/:/conf/:ro,z
@@ -50,14 +53,14 @@ describe('mounts', () => {
     });
   });
 
-  test('named volumes are known by name: services that mount the same share it', () => {
+  test('named volumes are recorded by mount path, anonymous ones are not', () => {
     const rest = 'volumes: { data: }\n';
     const text = `services:\n  r: { image: redis, volumes: ["data:/data/", "/x"] }\n${rest}`;
     const [redis] = accepted({ 'compose.yaml': text }).services;
     expect(redis!.volumes).toEqual(new Map([['/data', 'data']]));
   });
 
-  test('volumes_from takes over what is mounted elsewhere', () => {
+  test('volumes_from inherits mounts whose target is still free', () => {
     const all = services(`  a: { image: x, volumes: ["./a:/a", "./b:/b"] }
   r: { image: redis, volumes_from: ["a:ro"], volumes: ["./c:/b"] }
 `);
@@ -69,7 +72,7 @@ describe('mounts', () => {
     expect(dependsOn).toEqual(['a']);
   });
 
-  test('configs and secrets: files are read-only, texts are copied', () => {
+  test('file configs and secrets are read-only; inline content is copied', () => {
     const lines = `    configs: [a, { source: b, target: /etc/b.conf, mode: 0440 }, { source: b, target: c.conf }]
     secrets: [pw, { source: env, target: other }]
 `;
@@ -93,7 +96,7 @@ secrets:
     });
   });
 
-  test('secrets that are not there or kept elsewhere are a problem of the service', () => {
+  test('missing and external secrets are errors of the service', () => {
     const rest = 'secrets:\n  a: { file: no.txt }\n  b: { external: true }\n';
     expect(mountsOf('    secrets: [a, b]\n', rest).problems).toEqual([
       '6:14 a cannot be mounted: there is no such file',
@@ -103,7 +106,7 @@ secrets:
 });
 
 describe('networks', () => {
-  test('aliases, addresses, subnets; those that no service is on are not made', () => {
+  test('aliases, addresses and subnets are read, and unused networks are omitted', () => {
     const project = accepted({
       'compose.yaml': `services:
   a: { image: x }
@@ -134,7 +137,7 @@ networks:
       'host',
       [{ network: 'local', aliases: [], address: null }],
     ]);
-    const none = { subnet: null, gateway: null, range: null, isOfMachines: false, isOverlay: false };
+    const none = { subnet: null, gateway: null, range: null, isPhysical: false, isOverlay: false };
     expect([...project.networks.values()]).toEqual([
       {
         name: 'back',
@@ -144,7 +147,7 @@ networks:
         isHost: false,
         isOverlay: false,
         isExternal: false,
-        isOfMachines: false,
+        isPhysical: false,
       },
       { name: 'out', ...none, isHost: true, isExternal: true },
       { name: 'local', ...none, isHost: true, isExternal: false },
@@ -152,7 +155,7 @@ networks:
     ]);
   });
 
-  test('fixed addresses have to lie in the subnet of the network', () => {
+  test('a static address must be inside the subnet of its network', () => {
     const project = accepted({
       'compose.yaml': `services:
   a: { image: x, networks: { n: { ipv4_address: 10.0.1.255 } } }
@@ -170,7 +173,7 @@ networks:
     ]);
   });
 
-  test('ports: addresses, ranges, long form; only TCP counts', () => {
+  test('ports support addresses, ranges and long syntax; UDP ports are ignored', () => {
     const { ports } = service(`    ports:
       - 6379
       - "1:2"
@@ -193,7 +196,7 @@ networks:
     ]);
   });
 
-  test('extra hosts as list or map, links with and without another name', () => {
+  test('extra_hosts may be a list or a mapping, and links may have an alias', () => {
     const all = services(`  r: { image: redis }
   a:
     image: x
@@ -212,8 +215,8 @@ networks:
   });
 });
 
-describe('the rest of a service', () => {
-  test('build: a folder, or all that can be said of it', () => {
+describe('other service settings', () => {
+  test('build may be a folder or a full mapping', () => {
     const project = accepted({
       'compose.yaml': `services:
   a: { build: ./a }
@@ -245,7 +248,7 @@ describe('the rest of a service', () => {
     ]);
   });
 
-  test('how many containers, and how long they have to stop', () => {
+  test('the container count and stop grace period are read', () => {
     expect(service('    scale: 3\n    stop_grace_period: 1m30.5s\n')).toMatchObject({
       count: 3,
       stopGraceMs: 90_500,
@@ -253,7 +256,7 @@ describe('the rest of a service', () => {
     expect(service('    deploy: { replicas: "0" }\n')).toMatchObject({ count: 0, stopGraceMs: 10_000 });
   });
 
-  test('anchors, merge keys and extensions', () => {
+  test('anchors, merge keys and extensions are supported', () => {
     const project = accepted({
       'compose.yaml': `x-redis: &redis
   image: redis
@@ -273,11 +276,11 @@ services:
   });
 });
 
-describe('what Docker Compose refuses', () => {
+describe('input that Docker Compose rejects', () => {
   test.each([
     ['an unknown key', 'comand: x', '4:5 Docker Compose knows no comand in the service r'],
-    ['another kind of value', 'ports: { a: b }', '4:12 ports cannot be a mapping'],
-    ['a service that is not there', 'depends_on: [x]', '4:18 there is no service x'],
+    ['a value of the wrong type', 'ports: { a: b }', '4:12 ports cannot be a mapping'],
+    ['an unknown dependency', 'depends_on: [x]', '4:18 there is no service x'],
     [
       'a volume that is not declared',
       'volumes: ["data:/data"]',
@@ -289,17 +292,21 @@ describe('what Docker Compose refuses', () => {
       '4:16 there is no network back under networks at the top level',
     ],
     ['a secret that is not declared', 'secrets: [pw]', '4:15 there is no pw under secrets at the top level'],
-    ['a blank too much', 'volumes: [./a: /b]', '4:15 a mapping cannot stand in this list'],
-    ['the same in a list of pairs', 'environment: [{ A: 1 }]', '4:19 a mapping cannot stand in this list'],
-    ['a service that waits for itself', 'links: [r]', '2:3 services depend on each other in a circle'],
-    ['a port that is none', 'ports: ["a:b"]', '4:13 this is no port'],
-    ['a volume that is none', 'volumes: ["./a:/b:ro:x"]', '4:15 this is no volume'],
+    ['a space after the colon of a volume', 'volumes: [./a: /b]', '4:15 a mapping cannot stand in this list'],
+    [
+      'a mapping in an environment list',
+      'environment: [{ A: 1 }]',
+      '4:19 a mapping cannot stand in this list',
+    ],
+    ['a service that depends on itself', 'links: [r]', '2:3 services depend on each other in a circle'],
+    ['an invalid port', 'ports: ["a:b"]', '4:13 this is no port'],
+    ['an invalid volume', 'volumes: ["./a:/b:ro:x"]', '4:15 this is no volume'],
     ['a duration without a unit', 'stop_grace_period: 30', '4:24 stop_grace_period is no duration'],
-  ])('%s', (_, line, error) => {
+  ])('rejects %s', (_, line, error) => {
     expect(refused({ 'compose.yaml': `services:\n  r:\n    image: redis\n    ${line}\n` })).toEqual([error]);
   });
 
-  test('services that depend on each other in a circle, by whatever makes them wait', () => {
+  test('a dependency cycle through links and network_mode is rejected', () => {
     const text = `services:
   a: { image: x, depends_on: [b] }
   b: { image: x, links: [c] }
@@ -310,7 +317,7 @@ describe('what Docker Compose refuses', () => {
     expect(problems).toMatchObject([{ at: { line: 3 }, found: 'b -> c -> b' }]);
   });
 
-  test('a service without an image; files of the first format, of something else, of nothing', () => {
+  test('a service without an image, a version 1 file, an unrelated file and an empty file are rejected', () => {
     expect(refused({ 'compose.yaml': 'services:\n  r: { command: x }\n' })).toEqual([
       '2:3 the service r has neither image nor build',
     ]);
@@ -321,7 +328,7 @@ describe('what Docker Compose refuses', () => {
     expect(refused({ 'compose.yaml': '' })).toEqual(['1:1 the file has no services']);
   });
 
-  test('depends_on with required: false may name what does not start; what older versions took is let pass with a warning', () => {
+  test('an optional dependency may be inactive, and syntax that older versions accepted only warns', () => {
     const text = `services:
   r:
     image: redis

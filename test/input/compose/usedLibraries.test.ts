@@ -1,4 +1,4 @@
-/** The client libraries that a project's build files name. */
+/** Detection of Redis client libraries from a project's dependency manifests. */
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { writeFiles } from '../../support/workspace.ts';
@@ -22,7 +22,7 @@ test.each([
   ['gradle/libs.versions.toml', 'lettuce = { module = "io.lettuce:lettuce-core" }', 'lettuce'],
   ['package.json', '{ "dependencies": { "ioredis": "^6" } }', 'ioredis'],
   ['pyproject.toml', 'dependencies = [\n  "redis>=5",\n]', 'redis-py'],
-])('%s with %s: %s', (file, text, library) => {
+])('%s with %s is detected as %s', (file, text, library) => {
   const folder = writeFiles({
     'docker-compose.yml': COMPOSE,
     'sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor mymaster r1 6379 1\n',

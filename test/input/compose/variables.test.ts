@@ -5,8 +5,8 @@ import { accepted, read, refused, service } from './project.ts';
 
 const ENV = 'A=1\nE=\nNAME=redis\n';
 
-/** What a text becomes as an environment variable. */
-function replaced(text: string): string | undefined {
+/** Substitutes the variables in `text` by reading it as the value of an environment variable. */
+function substitute(text: string): string | undefined {
   return service(`    environment:\n      X: ${JSON.stringify(text)}\n`, { '.env': ENV }).environment.get(
     'X',
   );
@@ -21,18 +21,18 @@ describe('variables', () => {
     [`\${U:-\${A:+b$A}c}`, 'b1c'],
     [`\${U:-{"a": {}}}`, '{"a": {}}'],
     ['$(hostname) $1 5$', '$(hostname) $1 5$'],
-  ])('%s is %s', (text, expected) => {
-    expect(replaced(text)).toBe(expected);
+  ])('%s expands to %s', (text, expected) => {
+    expect(substitute(text)).toBe(expected);
   });
 
-  test('a variable that is not set is nothing, which is said once', () => {
+  test('an unset variable expands to an empty string and is reported once', () => {
     const text = 'services:\n  r: { image: "redis$U", user: "$U" }\n';
     const { project, problems } = read({ 'compose.yaml': text });
     expect(project!.services[0]).toMatchObject({ image: 'redis', user: null });
     expect(problems).toMatchObject([{ severity: 'note', at: { line: 2, column: 15 } }]);
   });
 
-  test('where there is an example of .env, it counts, and the way out is to copy it', () => {
+  test('.env.example replaces a missing .env, with a hint to copy it', () => {
     const text = 'services:\n  r: { image: "redis:$TAG" }\n';
     const { project, problems } = read({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
     const hint = expect.stringMatching(/^cp \S+\/\.env\.example \S+\/\.env$/);
@@ -40,22 +40,22 @@ describe('variables', () => {
     expect(project!.services[0]).toMatchObject({ image: 'redis:7', problems: [] });
   });
 
-  test('an example in place of an env_file: Docker Compose starts nothing without the file', () => {
+  test('.env.example replaces a missing env_file, with a warning that Compose would not start', () => {
     const text = 'services:\n  r: { image: redis }\n  web: { image: x, env_file: .env }\n';
     const { problems } = read({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
     const message = 'Docker Compose starts nothing without .env: .env.example is taken in its place';
     expect(problems).toMatchObject([{ severity: 'warning', message }]);
   });
 
-  test('a missing env_file may have another name: the only other one is to be copied', () => {
+  test('the hint for a missing env_file suggests copying the only .env.* file', () => {
     const text = 'services:\n  r: { image: redis, env_file: .env }\n';
-    const hintBeside = (files: Readonly<Record<string, string>>) =>
+    const hintWith = (files: Readonly<Record<string, string>>) =>
       read({ 'compose.yaml': text, '.gitignore': '', ...files }).project!.services[0]!.problems[0]!.hint;
-    expect(hintBeside({ '.env.local': 'A=1\n' })).toBe('copy .env.local to .env');
-    expect(hintBeside({})).toBe('');
+    expect(hintWith({ '.env.local': 'A=1\n' })).toBe('copy .env.local to .env');
+    expect(hintWith({})).toBe('');
   });
 
-  test('an error is told with the example that was taken, which has no value for the variable', () => {
+  test('a required variable missing from .env.example is reported together with the fallback', () => {
     const text = `services:\n  r: { image: "redis:$TAG", user: "\${ID:?}" }\n`;
     const folder = writeFiles({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
     const hint = 'copy .env.example to .env, and write ID=... into it';
@@ -63,7 +63,7 @@ describe('variables', () => {
     expect(() => loadDeployment(folder)).toThrow('there is no .env: .env.example is taken in its place');
   });
 
-  test('required variables and expressions that are none refuse the file', () => {
+  test('missing required variables and invalid expressions reject the file', () => {
     const text = `services:\n  r:\n    image: "redis:\${TAG:?set a tag}"\n    user: "\${1}"\n`;
     expect(refused({ 'compose.yaml': text })).toEqual([
       '3:12 Docker Compose starts nothing while TAG has no value: set a tag',
@@ -71,7 +71,7 @@ describe('variables', () => {
     ]);
   });
 
-  test('a required variable is missed wherever it stands, and that is the only mistake', () => {
+  test('a missing required variable is reported wherever it is used, without follow-up errors', () => {
     const text = `x-port: "$PORT"
 services:
   r: { image: redis, ports: ["\${PORT:?which port}:6379"] }
@@ -86,7 +86,7 @@ services:
     ).toEqual(['1:3 Docker Compose starts nothing while B has no value: give b']);
   });
 
-  test('PWD is the folder of the project; the environment of this process is not looked at', () => {
+  test('PWD is the project folder, and the process environment is ignored', () => {
     const project = accepted({
       'compose.yaml': 'services:\n  r: { image: "redis$HOME", working_dir: "$PWD" }\n',
     });
@@ -95,7 +95,7 @@ services:
 });
 
 describe('env_file', () => {
-  test('quotes, comments, other variables, several lines', () => {
+  test('quotes, comments, variable references and multi-line values are parsed', () => {
     const file = `# comment
 export A = plain value # comment
 B="double $A\\n" # comment
@@ -108,7 +108,7 @@ NAME
 G=# no comment
 `;
     const { environment } = service('    env_file: r.env\n', { 'r.env': file, '.env': ENV });
-    // The variables of the project come before those of the file.
+    // Project variables take precedence over those defined in the file, so $A expands to 1.
     expect(Object.fromEntries(environment)).toEqual({
       A: 'plain value',
       B: 'double 1\n',
@@ -121,7 +121,7 @@ G=# no comment
     });
   });
 
-  test('environment comes over it; a name alone takes the value of the project', () => {
+  test('environment overrides env_file, and a bare name inherits the project variable', () => {
     const lines = '    env_file: [{ path: a.env, format: raw }, { path: no.env, required: false }]\n';
     const { environment } = service(`${lines}    environment: [B=3, NAME, UNSET]\n`, {
       'a.env': 'A="$x"\nB=2\n',
@@ -130,7 +130,7 @@ G=# no comment
     expect(Object.fromEntries(environment)).toEqual({ A: '"$x"', B: '3', NAME: 'redis' });
   });
 
-  test('a missing one is a problem of its service alone', () => {
+  test('a missing env_file is an error of its service only', () => {
     const files = {
       'compose.yaml': 'services:\n  r: { image: redis }\n  web: { image: x, env_file: web.env }\n',
     };
@@ -139,7 +139,7 @@ G=# no comment
     expect(web!.problems).toMatchObject([{ severity: 'error', at: { line: 3, column: 30 } }]);
   });
 
-  test('numbers lose what says nothing, as in Go', () => {
+  test('unquoted numbers are normalized as in Go', () => {
     const { environment } = service('    environment: { A: 7.0, B: 010, C: true, D: "7.0", E: yes }\n');
     expect([...environment.values()]).toEqual(['7', '8', 'true', '7.0', 'yes']);
   });

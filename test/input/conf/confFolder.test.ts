@@ -9,7 +9,7 @@ import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.t
 
 const MONITOR = 'sentinel monitor m 10.0.0.1 6379 2\n';
 const REPLICA = 'protected-mode no\nreplicaof 10.0.0.1 6379\n';
-const THREE: Files = {
+const BASE_FILES: Files = {
   'redis-1.conf': 'protected-mode no\n',
   'redis-2.conf': REPLICA,
   'redis-3.conf': REPLICA,
@@ -21,7 +21,7 @@ function load(files: Files, hosts: Readonly<Record<string, string>> = {}): Deplo
   return loadDeployment(writeFiles(files), { hosts: new Map(Object.entries(hosts)) });
 }
 
-/** Message and way out of each error. */
+/** Each error as `message; hint`. */
 function errorsOf(files: Files, hosts: Readonly<Record<string, string>> = {}): readonly string[] {
   return diagnosticsOf(() => load(files, hosts)).map(({ message, hint }) => `${message}; ${hint}`);
 }
@@ -31,8 +31,8 @@ function notesOf({ notes }: Deployment): readonly string[] {
 }
 
 describe('a folder of configuration files', () => {
-  test('each file is a node, and the only master is the one that all others name', () => {
-    const deployment = load(THREE);
+  test('each file is a node, and the only master gets the address that the others refer to', () => {
+    const deployment = load(BASE_FILES);
     expect(deployment.redis.map(({ name }) => name)).toEqual(['redis-1', 'redis-2', 'redis-3']);
     expect(deployment.sentinels.map(({ name }) => name)).toEqual(['sentinel-1', 'sentinel-2']);
     expect(deployment.addresses).toEqual(new Map([['redis-1', '10.0.0.1']]));
@@ -41,12 +41,12 @@ describe('a folder of configuration files', () => {
     ]);
   });
 
-  test('Sentinels that have met noted where the others are', () => {
+  test('Sentinel addresses are taken from the known-sentinel lines of their peers', () => {
     const id = (digit: string) => digit.repeat(40);
     const known = (address: string, port: number, digit: string) =>
       `sentinel known-sentinel m ${address} ${port} ${id(digit)}\n`;
     const deployment = load({
-      ...THREE,
+      ...BASE_FILES,
       'sentinel-1.conf': `port 26379\nsentinel myid ${id('a')}\n${MONITOR}${known('10.0.0.1', 26380, 'b')}`,
       'sentinel-2.conf': `port 26380\nsentinel myid ${id('b')}\n${MONITOR}${known('10.0.0.9', 26379, 'a')}`,
     });
@@ -59,9 +59,9 @@ describe('a folder of configuration files', () => {
     expect(deployment.wiring.shared).toEqual(new Map([['10.0.0.1', ['redis-1', 'sentinel-2']]]));
   });
 
-  test('what is said of the hosts is no guess', () => {
+  test('hosts given explicitly are used without a note about guessing', () => {
     const hosts = { 'redis-1': '10.0.0.1', 'redis-2': '10.0.0.2', 'redis-3': '10.0.0.3' };
-    const deployment = load(THREE, { ...hosts, 'sentinel-1': '10.0.0.1', 'sentinel-2': '10.0.0.2' });
+    const deployment = load(BASE_FILES, { ...hosts, 'sentinel-1': '10.0.0.1', 'sentinel-2': '10.0.0.2' });
     expect(deployment.wiring.shared).toEqual(
       new Map([
         ['10.0.0.1', ['redis-1', 'sentinel-1']],
@@ -71,7 +71,7 @@ describe('a folder of configuration files', () => {
     expect(notesOf(deployment)).toEqual([]);
   });
 
-  test('a folder for each machine: its files run there, on the address that one of them listens on', () => {
+  test('files in one subfolder share a machine, whose address comes from bind', () => {
     const files: Files = {
       'a/redis.conf': 'bind 127.0.0.1 10.0.0.1\nprotected-mode no\n',
       'a/sentinel.conf': MONITOR,
@@ -88,7 +88,7 @@ describe('a folder of configuration files', () => {
     expect([...addresses.values()]).toEqual(['10.0.0.1', '10.0.0.2']);
   });
 
-  test('nodes that find each other at 127.0.0.1 share one machine', () => {
+  test('nodes that refer to each other at 127.0.0.1 share one machine', () => {
     const problems: Problems = [];
     const folder = writeFiles({
       '6379.conf': 'port 6379\n',
@@ -102,12 +102,12 @@ describe('a folder of configuration files', () => {
     ]);
   });
 
-  test('a scenario says where its files run', () => {
+  test('a scenario can set the hosts of its deployment', () => {
     const scenario = [
       'deployment: { path: ./conf, hosts: { redis-2: 10.0.0.2 } }',
       'timeline: [{ at: 0s, kill: redis-1 }]',
     ].join('\n');
-    const files = Object.entries(THREE).map(([name, text]) => [`conf/${name}`, text] as const);
+    const files = Object.entries(BASE_FILES).map(([name, text]) => [`conf/${name}`, text] as const);
     const folder = writeFiles({ ...Object.fromEntries(files), 'kill.yaml': scenario });
     const { deployment } = loadScenario(join(folder, 'kill.yaml'));
     expect(Object.fromEntries(deployment.addresses)).toEqual({
@@ -116,7 +116,7 @@ describe('a folder of configuration files', () => {
     });
   });
 
-  test('other names of the master, replicas that a sentinel has noted, included files, other programs', () => {
+  test('master aliases and known replicas are resolved; included and unrelated files are not nodes', () => {
     const deployment = load({
       '6379.conf': 'include /etc/redis/common.conf\n',
       '6380.conf': 'port 6380\nreplicaof db1 6379\ninclude /etc/redis/common.conf\n',
@@ -133,7 +133,7 @@ describe('a folder of configuration files', () => {
   });
 });
 
-test('servers that let nobody in from other machines', () => {
+test('servers that refuse remote connections get a warning', () => {
   const files: Files = {
     'redis-1.conf': 'port 6379\n',
     'redis-2.conf': 'replicaof 10.0.0.1 6379\n',
@@ -147,28 +147,30 @@ test('servers that let nobody in from other machines', () => {
   ]);
 });
 
-describe('a folder of configuration files that does not say enough', () => {
-  test('a master without a file', () => {
+describe('an incomplete or ambiguous configuration folder', () => {
+  test('a master without a file is an error', () => {
     expect(errorsOf({ 'redis-2.conf': REPLICA, 'sentinel.conf': MONITOR })).toEqual([
       'no file is that of the master 10.0.0.1:6379; there are redis-2 (port 6379), sentinel (port 26379); add its file to the folder',
     ]);
   });
 
-  test('a master that may be one of two', () => {
+  test('a master address that matches two files is an error', () => {
     const files = { 'a.conf': 'port 6379\n', 'b.conf': 'port 6379\n', 'sentinel.conf': MONITOR };
     expect(errorsOf(files)).toEqual([
       'the master 10.0.0.1:6379 may be any of a (port 6379), b (port 6379); say which: --hosts a=10.0.0.1',
     ]);
   });
 
-  test('sentinels that all watch 127.0.0.1 from one port', () => {
-    const own = 'sentinel monitor m 127.0.0.1 6379 2\n';
-    expect(errorsOf({ 'redis.conf': 'port 6379\n', 's1.conf': own, 's2.conf': own })).toEqual([
+  test('Sentinels that monitor 127.0.0.1 and listen on the same port are an error', () => {
+    const monitorLocal = 'sentinel monitor m 127.0.0.1 6379 2\n';
+    expect(
+      errorsOf({ 'redis.conf': 'port 6379\n', 's1.conf': monitorLocal, 's2.conf': monitorLocal }),
+    ).toEqual([
       's1 and s2 seem to run on one machine, and both listen on port 26379; say where they run: --hosts s1=ADDRESS,s2=ADDRESS',
     ]);
   });
 
-  test('hosts for a compose file', () => {
+  test('--hosts with a compose file is an error', () => {
     const files = {
       'compose.yaml':
         'services: { r1: { image: redis }, s1: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=r1] } }\n',
@@ -178,8 +180,8 @@ describe('a folder of configuration files that does not say enough', () => {
     ]);
   });
 
-  test('a host for a file that is not there', () => {
-    expect(errorsOf(THREE, { 'redis-11': '10.0.0.1' })).toEqual([
+  test('--hosts with an unknown node name is an error', () => {
+    expect(errorsOf(BASE_FILES, { 'redis-11': '10.0.0.1' })).toEqual([
       '--hosts names redis-11, and there is no such file; did you mean redis-1?',
     ]);
   });

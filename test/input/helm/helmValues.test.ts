@@ -17,8 +17,8 @@ function messagesOf({ notes }: Deployment, severity: string): readonly string[] 
     .map(({ at, message }) => `${at.line}: ${message}`);
 }
 
-describe("the values of bitnami's chart with Sentinels", () => {
-  test('three pods with a server and a Sentinel each, that know each other by name', () => {
+describe('bitnami/redis chart values with Sentinel enabled', () => {
+  test('the defaults give three pods, each with a server and a Sentinel, addressed by hostname', () => {
     const { redis, sentinels, wiring, aliases } = load('sentinel:\n  enabled: true\n');
     expect(redis.map(({ name }) => name)).toEqual(['redis-node-0', 'redis-node-1', 'redis-node-2']);
     expect(redis[1]!.config).toMatchObject({
@@ -39,7 +39,7 @@ describe("the values of bitnami's chart with Sentinels", () => {
     expect(aliases.get(`redis-node-2.${HOST}`)).toBe('redis-node-2');
   });
 
-  test('its options reach the processes', () => {
+  test('chart values are applied to the server and Sentinel configurations', () => {
     const { redis, sentinels, addresses } = load(`
 fullnameOverride: cache
 useHostnames: false
@@ -82,7 +82,7 @@ sentinel:
     });
   });
 
-  test('values among those of the chart that contains it', () => {
+  test('subchart values nested in a parent chart are recognised', () => {
     const path = join(
       writeFiles({ 'production.yaml': 'replicas: 2\nredis:\n  sentinel: { enabled: true }\n' }),
       'production.yaml',
@@ -91,7 +91,7 @@ sentinel:
     expect(loaded).toMatchObject({ kind: 'deployment', deployment: { redis: { length: 3 } } });
   });
 
-  test('what is not followed is told at its place', () => {
+  test('unsupported values are reported at their position', () => {
     const deployment = load(`sentinel:
   enabled: true
   externalAccess: { enabled: true }
@@ -120,7 +120,7 @@ replica:
       'replica.replicaCount is no number of nodes',
     ],
     ['sentinel: { enabled: true, quorum: 0 }', 'Quorum must be 1 or greater.'],
-  ])('%j is refused', (values, message) => {
+  ])('%j is rejected', (values, message) => {
     const errors = diagnosticsOf(() => load(values));
     expect(errors.map((error) => error.message)).toEqual([expect.stringContaining(message)]);
   });

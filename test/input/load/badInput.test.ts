@@ -4,7 +4,10 @@ import { loadScenarioOrDeployment } from '../../../src/input/load/load.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.ts';
 
-/** What is read, and each diagnostic as `file:line:column` and a text that it contains. */
+/**
+ * An invalid input and its expected diagnostics, each as `file:line:column` and a substring. `read` is the
+ * path to load; it defaults to `s.yaml`.
+ */
 interface Case {
   readonly name: string;
   readonly files: Files;
@@ -14,7 +17,7 @@ interface Case {
 
 const SENTINEL = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 1'];
 
-/** A scenario with these lines for r1 (from line 4, column 9) and more at its end. */
+/** A scenario with the given configuration lines for r1, starting at line 4, column 9. */
 function redisLines(...lines: string[]): Files {
   const items = lines.map((line) => `      - ${JSON.stringify(line)}`).join('\n');
   return {
@@ -22,7 +25,7 @@ function redisLines(...lines: string[]): Files {
   };
 }
 
-/** A scenario with these sentinel lines (from line 5, column 9). */
+/** A scenario with the given configuration lines for s1, starting at line 5, column 9. */
 function sentinelLines(...lines: string[]): Files {
   const items = lines.map((line) => `      - ${JSON.stringify(line)}`).join('\n');
   return { 's.yaml': `topology:\n  redis: { r1: [] }\n  sentinels:\n    s1:\n${items}\n` };
@@ -30,12 +33,12 @@ function sentinelLines(...lines: string[]): Files {
 
 const TOPOLOGY = `topology: { redis: { r1: [], r2: [replicaof r1 6379] }, sentinels: { s1: ${JSON.stringify(SENTINEL)} } }`;
 
-/** A scenario whose topology is line 1; the rest begins at line 2. */
+/** A scenario with the topology on line 1 and `rest` from line 2. */
 function scenario(rest: string): Files {
   return { 's.yaml': `${TOPOLOGY}\n${rest}\n` };
 }
 
-/** A compose file with a sound master and sentinel and one more service. */
+/** A compose project with a valid master and Sentinel, plus `service`. */
 function compose(service: string, more: Files = {}, rest = ''): Files {
   return {
     'docker-compose.yml': `services:\n${service}  r1: { image: redis, command: redis-server }\n  s1:\n    image: redis\n    command: redis-sentinel /etc/sentinel/sentinel.conf\n    volumes: ["./s1:/etc/sentinel"]\n${rest}`,
@@ -67,7 +70,7 @@ function confFile(conf: string | Uint8Array, more: Files = {}): Files {
   return compose(service, { 'conf/redis.conf': withMaster, ...more });
 }
 
-const OPEN = "Fatal error, can't open config file";
+const CANNOT_OPEN = "Fatal error, can't open config file";
 
 const DIRECTIVES: readonly Case[] = [
   redisLine('maxmemry 1gb', 10, 'did you mean maxmemory?', 'R-CONF-8: an unknown directive'),
@@ -93,12 +96,12 @@ const DIRECTIVES: readonly Case[] = [
     'R-CONF-7: below the range',
   ),
   redisLine('port 70000', 15, 'argument must be between 0 and 65535 inclusive', 'R-CONF-7: port 70000'),
-  redisLine('appendonly maybe', 21, "argument must be 'yes' or 'no'", 'R-CONF-8: no boolean'),
+  redisLine('appendonly maybe', 21, "argument must be 'yes' or 'no'", 'R-CONF-8: an invalid boolean'),
   redisLine(
     'appendfsync sometimes',
     22,
     'must be one of the following: everysec, always, no',
-    'R-CONF-8: no word of the enum',
+    'R-CONF-8: an invalid enum value',
   ),
   redisLine('maxmemory 1gb 2gb', 10, 'wrong number of arguments', 'R-CONF-3: one argument too many'),
   redisLine('maxmemory', 10, 'wrong number of arguments', 'R-CONF-3: no argument'),
@@ -109,7 +112,7 @@ const DIRECTIVES: readonly Case[] = [
     'R-CONF-1: a trailing comment',
   ),
   redisLine('save 3600 1 # less', 22, 'Invalid save parameters', 'R-CONF-1: a trailing comment after save'),
-  redisLine('save 900', 15, 'Invalid save parameters', 'R-CONF-8: an odd save line'),
+  redisLine('save 900', 15, 'Invalid save parameters', 'R-CONF-8: save with an odd number of arguments'),
   redisLine('save 0 1', 15, 'Invalid save parameters', 'R-CONF-8: save every 0 seconds'),
   redisLine('replicaof r1 99999', 20, 'Invalid master port', 'R-CONF-8: a bad master port'),
   redisLine('replicaof r1', 10, 'wrong number of arguments', 'R-CONF-3: replicaof without a port'),
@@ -124,7 +127,7 @@ const DIRECTIVES: readonly Case[] = [
     'Invalid client class specified in buffer limit configuration.',
   ),
   redisLine('client-output-buffer-limit pubsub a 2 3', 37, 'Error in hard, soft or soft_seconds'),
-  redisLine('requirepass "abc', 10, 'Unbalanced quotes in configuration line', 'R-CONF-2: an open quote'),
+  redisLine('requirepass "abc', 10, 'Unbalanced quotes in configuration line', 'R-CONF-2: an unclosed quote'),
   redisLine(
     'requirepass "abc"d',
     10,
@@ -132,7 +135,7 @@ const DIRECTIVES: readonly Case[] = [
     'R-CONF-2: text after a quote',
   ),
   redisLine('sentinel monitor m r1 6379 2', 10, 'sentinel directive while not in sentinel mode'),
-  redisLine('include more.conf', 18, OPEN, 'R-CONF-5: an include in a scenario'),
+  redisLine('include more.conf', 18, CANNOT_OPEN, 'R-CONF-5: an include in a scenario'),
   redisLine('dbfilename /data/x.rdb', 21, "dbfilename can't be a path", 'dbfilename with a folder'),
   {
     name: 'all errors of a node at once',
@@ -180,7 +183,7 @@ const SENTINELS: readonly Case[] = [
   sentinelLine('sentinel master-reboot-down-after-period m -1', 53, 'negative time parameter.'),
   sentinelLine('down-after-milliseconds m 5000', 10, 'Bad directive or wrong number of arguments'),
   {
-    name: 'S-CONF-5: a replica twice',
+    name: 'S-CONF-5: a duplicate replica',
     files: sentinelLines(...SENTINEL, 'sentinel known-slave m r2 6379', 'sentinel known-replica m r2 6379'),
     expect: [['s.yaml:8:35', 'Duplicate hostname and port for replica.']],
   },
@@ -196,7 +199,7 @@ const STRUCTURE: readonly Case[] = [
     ],
   },
   {
-    name: 'replicas in a circle',
+    name: 'a replication cycle',
     files: {
       's.yaml': `topology:\n  redis:\n    r1: [replicaof r2 6379]\n    r2: [replicaof r1 6379]\n  sentinels: { s1: ${JSON.stringify(SENTINEL)} }\n`,
     },
@@ -218,7 +221,7 @@ const STRUCTURE: readonly Case[] = [
     expect: [['s.yaml:4:5', 'monitors no master']],
   },
   {
-    name: 'a monitored host that is no node',
+    name: 'a monitored host that is not a node',
     files: sentinelLines('sentinel resolve-hostnames yes', 'sentinel monitor m r2 6379 1'),
     expect: [['s.yaml:6:29', 'did you mean r1?']],
   },
@@ -228,7 +231,7 @@ const STRUCTURE: readonly Case[] = [
     expect: [['s.yaml:3:16', 'the name r1 is taken']],
   },
   {
-    name: 'a box with an unknown node',
+    name: 'a host group with an unknown node',
     files: {
       's.yaml': `topology:\n  redis: { r1: [] }\n  sentinels: { s1: ${JSON.stringify(SENTINEL)} }\n  boxes: { a: [r1, s9] }\n`,
     },
@@ -267,7 +270,7 @@ const SCENARIOS: readonly Case[] = [
     expect: [['s.yaml:2:1', 'did you mean timeline?']],
   },
   {
-    name: 'settle that runs backwards',
+    name: 'a reversed settle range',
     files: scenario('settle: 25s..15s'),
     expect: [['s.yaml:2:9', 'is no range of durations']],
   },
@@ -277,7 +280,7 @@ const SCENARIOS: readonly Case[] = [
     expect: [['s.yaml:2:10', 'a list of clients is expected']],
   },
   {
-    name: 'a client that connects to nobody',
+    name: 'a client that connects to an unknown node',
     files: scenario('clients:\n  - { name: app, connect: r9 }'),
     expect: [['s.yaml:3:27', 'there is no Redis node r9']],
   },
@@ -287,7 +290,7 @@ const SCENARIOS: readonly Case[] = [
     expect: [['s.yaml:3:29', 'did you mean s1?']],
   },
   {
-    name: 'a client that does both',
+    name: 'a client with both discover and connect',
     files: scenario('clients:\n  - { name: app, discover: sentinel, connect: r1 }'),
     expect: [['s.yaml:3:28', 'either discovers or connects']],
   },
@@ -297,7 +300,7 @@ const SCENARIOS: readonly Case[] = [
     expect: [['s.yaml:3:13', 'the name r1 is taken']],
   },
   {
-    name: 'writes without a pause',
+    name: 'a write interval of zero',
     files: scenario('clients:\n  - { name: app, write: 0s }'),
     expect: [['s.yaml:3:25', 'never ends']],
   },
@@ -322,12 +325,12 @@ const SCENARIOS: readonly Case[] = [
     expect: [['s.yaml:2:13', 'not both']],
   },
   {
-    name: 'a deployment that is not there',
+    name: 'a missing deployment',
     files: { 's.yaml': 'deployment: ./nowhere.yml\n' },
     expect: [['s.yaml:1:13', 'No such file or directory']],
   },
   {
-    name: 'several errors in their places',
+    name: 'several errors, each with its position',
     files: scenario('duration: 5\ntimeline:\n  - { at: 1, kill: r1 }\n  - { at: 1s, kil: r1 }'),
     expect: [
       ['s.yaml:2:11', '5 has no unit'],
@@ -338,7 +341,7 @@ const SCENARIOS: readonly Case[] = [
 ];
 
 const FILES: readonly Case[] = [
-  { name: 'a file that is not there', files: {}, expect: [['s.yaml:1:1', 'No such file or directory']] },
+  { name: 'a missing file', files: {}, expect: [['s.yaml:1:1', 'No such file or directory']] },
   {
     name: 'a folder without a compose file',
     files: { 'x/readme': '' },
@@ -373,7 +376,7 @@ const FILES: readonly Case[] = [
     expect: [['s.yaml:2:1', 'the YAML cannot be read']],
   },
   {
-    name: 'a key twice',
+    name: 'a duplicate key',
     files: { 's.yaml': 'name: a\nname: b\n' },
     expect: [['s.yaml:2:1', 'is there twice']],
   },
@@ -397,16 +400,16 @@ const COMPOSE: readonly Case[] = [
     name: 'a configuration file that is not mounted',
     files: compose('  r9: { image: redis, command: redis-server /etc/x.conf }\n'),
     read: '.',
-    expect: [['docker-compose.yml:2:32', `${OPEN} '/etc/x.conf': No such file or directory`]],
+    expect: [['docker-compose.yml:2:32', `${CANNOT_OPEN} '/etc/x.conf': No such file or directory`]],
   },
   {
     name: 'R-CONF-5: a missing include',
     files: confFile('include /conf/more.conf\n'),
     read: '.',
-    expect: [['conf/redis.conf:2:9', `${OPEN} '/conf/more.conf'`]],
+    expect: [['conf/redis.conf:2:9', `${CANNOT_OPEN} '/conf/more.conf'`]],
   },
   {
-    name: 'R-CONF-5: includes in a circle',
+    name: 'R-CONF-5: cyclic includes',
     files: confFile('include /conf/a.conf\n', { 'conf/a.conf': 'include /conf/redis.conf\n' }),
     read: '.',
     expect: [['conf/a.conf:1:9', 'include each other in a circle']],
@@ -455,7 +458,7 @@ const COMPOSE: readonly Case[] = [
     ],
   },
   {
-    name: 'a service that is a word',
+    name: 'a service that is a scalar',
     files: compose('  r9: redis\n'),
     read: '.',
     expect: [['docker-compose.yml:2:3', 'the service r9 is no mapping']],
@@ -483,7 +486,7 @@ const COMPOSE: readonly Case[] = [
     expect: [['docker-compose.yml:2:85', 'write 20s']],
   },
   {
-    name: 'extends in a circle',
+    name: 'cyclic extends',
     files: compose('  r9: { extends: r9, image: redis, command: redis-server --replicaof r1 6379 }\n'),
     read: '.',
     expect: [['docker-compose.yml:2:18', 'extend each other in a circle']],
@@ -513,17 +516,22 @@ const COMPOSE: readonly Case[] = [
 
 const CASES = { DIRECTIVES, SENTINELS, STRUCTURE, SCENARIOS, FILES, COMPOSE };
 
-describe('bad input is a diagnostic at its place, with a way out', () => {
+describe('bad input gives a diagnostic with a position and an explanation', () => {
   for (const [group, cases] of Object.entries(CASES)) {
-    test.each(cases.map((one) => [one.name, one] as const))(`${group.toLowerCase()}: %s`, (_name, one) => {
-      const folder = writeFiles(one.files);
-      const path = one.read === '.' ? folder : `${folder}/${one.read ?? 's.yaml'}`;
-      const found = diagnosticsOf(() => loadScenarioOrDeployment(path));
-      const places = found.map(({ at }) => `${relative(folder, at.file)}:${at.line}:${at.column}`);
-      expect(places, found.map(formatDiagnostic).join('\n')).toEqual(one.expect.map(([place]) => place));
-      for (const [index, [, text]] of one.expect.entries()) {
-        expect(formatDiagnostic(found[index]!)).toContain(text);
-      }
-    });
+    test.each(cases.map((testCase) => [testCase.name, testCase] as const))(
+      `${group.toLowerCase()}: %s`,
+      (_name, testCase) => {
+        const folder = writeFiles(testCase.files);
+        const path = testCase.read === '.' ? folder : `${folder}/${testCase.read ?? 's.yaml'}`;
+        const diagnostics = diagnosticsOf(() => loadScenarioOrDeployment(path));
+        const positions = diagnostics.map(({ at }) => `${relative(folder, at.file)}:${at.line}:${at.column}`);
+        expect(positions, diagnostics.map(formatDiagnostic).join('\n')).toEqual(
+          testCase.expect.map(([position]) => position),
+        );
+        for (const [index, [, text]] of testCase.expect.entries()) {
+          expect(formatDiagnostic(diagnostics[index]!)).toContain(text);
+        }
+      },
+    );
   }
 });

@@ -7,13 +7,13 @@ function downAfter(value: string): number {
   return loadDeployment('examples/redis-ha', { change }).sentinels[0]!.config.masters[0]!.downAfterMs;
 }
 
-test('a time may be written with its unit, where Sentinel would read 2s as 2 ms', () => {
+test('--change accepts a duration with a unit, although Sentinel would read 2s as 2 ms', () => {
   expect([downAfter('2000'), downAfter('2s'), downAfter('1.5s')]).toEqual([2000, 2000, 1500]);
   expect(diagnosticsOf(() => downAfter('2sec'))).toMatchObject([{ message: 'this is no time' }]);
 });
 
-test('the beginning of a name is enough to be told all of it', () => {
+test('a prefix of a setting name gets the full name as a suggestion', () => {
   const change = [{ name: 'down-after', value: '2s' }];
-  const [refused] = diagnosticsOf(() => loadDeployment('examples/redis-ha', { change }));
-  expect(refused!.hint).toBe('did you mean down-after-milliseconds?');
+  const [error] = diagnosticsOf(() => loadDeployment('examples/redis-ha', { change }));
+  expect(error!.hint).toBe('did you mean down-after-milliseconds?');
 });

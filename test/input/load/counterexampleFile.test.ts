@@ -9,7 +9,7 @@ import { counterexampleText, type Origin, slug } from '../../../src/input/load/c
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
-const NAMES = {
+const METADATA = {
   name: 'found',
   about: 'breaks x: y',
   expect: [],
@@ -17,11 +17,13 @@ const NAMES = {
 };
 
 function textOf(scenario: PreparedRun['scenario'], origin: Origin, folder = '.'): string {
-  return counterexampleText(scenario, origin, folder, NAMES);
+  return counterexampleText(scenario, origin, folder, METADATA);
 }
 
-/** What a run depends on: without names, and without places in files. */
-function essence({ deployment, ...scenario }: Scenario) {
+/**
+ * The parts of a scenario that affect a run: everything except its name, description and source positions.
+ */
+function comparableParts({ deployment, ...scenario }: Scenario) {
   const { redis, sentinels, boxes } = deployment;
   const plain = (nodes: Deployment['redis'] | Deployment['sentinels']) =>
     nodes.map(({ name, config, configFile, stopGraceMs }) => ({ name, config, configFile, stopGraceMs }));
@@ -29,24 +31,24 @@ function essence({ deployment, ...scenario }: Scenario) {
   return { ...rest, redis: plain(redis), sentinels: plain(sentinels), boxes };
 }
 
-it('1 to 3 masters, 0 to 6 replicas, 1 to 9 sentinels: an arbitrary cluster is read back from its file as it was', () => {
+it('a generated cluster (1 to 3 masters, 0 to 6 replicas, 1 to 9 Sentinels) round-trips through its file', () => {
   fc.assert(
     fc.property(clusterOf(), ({ prepared: { scenario } }) => {
       const read = parseScenario(textOf(scenario, { kind: 'arbitrary' }), 'found.yaml');
       const timeline = [...scenario.timeline].sort((a, b) => a.atUs - b.atUs);
-      expect(essence(read)).toEqual(essence({ ...scenario, timeline }));
+      expect(comparableParts(read)).toEqual(comparableParts({ ...scenario, timeline }));
     }),
     { numRuns: 150 },
   );
 });
 
-describe('a counterexample around a deployment', () => {
+describe('a counterexample for a deployment', () => {
   const { scenario, path } = prepare('examples/redis-ha');
   const timeline = [
     { atUs: 1_500_000, verb: { do: 'isolate' as const, target: ['redis-master'], forUs: 20_000_000 } },
   ];
 
-  it('refers to it by a path from its own folder, and has no key that says the usual', () => {
+  it('refers to the deployment by a relative path and omits default values', () => {
     const text = textOf({ ...scenario, timeline }, { kind: 'deployment', path }, 'out');
     expect(text).toBe(
       [
@@ -67,7 +69,7 @@ describe('a counterexample around a deployment', () => {
   it.each([
     { least: 0.57, most: 0.57 },
     { least: 0, most: 0.6 },
-  ])('keeps how busy the machine of an application is: %o', (busy) => {
+  ])('preserves the busy setting of a client: %o', (busy) => {
     const clients = [{ ...scenario.clients[0]!, library: { like: 'ioredis', options: {} }, busy }];
     const text = textOf({ ...scenario, clients }, { kind: 'deployment', path });
     expect(parseScenario(text, 'found.yaml').clients).toEqual(clients);
@@ -77,12 +79,14 @@ describe('a counterexample around a deployment', () => {
     ['.', './examples/redis-ha'],
     ['examples/redis-ha', '.'],
     ['examples/ci', '../redis-ha'],
-  ])('from %s it is %s', (folder, way) => {
-    expect(textOf(scenario, { kind: 'deployment', path }, folder)).toContain(`\ndeployment: ${way}\n`);
+  ])('saved in %s, refers to the deployment as %s', (folder, expectedPath) => {
+    expect(textOf(scenario, { kind: 'deployment', path }, folder)).toContain(
+      `\ndeployment: ${expectedPath}\n`,
+    );
   });
 });
 
-it('a counterexample of a scenario keeps its text, and replaces timeline and expectations', () => {
+it('a counterexample for a scenario keeps its text and replaces the timeline and expectations', () => {
   const source = [
     '# yaml-language-server: $schema=../../scenario.schema.json',
     '# mine',
@@ -97,15 +101,15 @@ it('a counterexample of a scenario keeps its text, and replaces timeline and exp
   ].join('\n');
   const path = 'examples/scenarios/mine.yaml';
   const { scenario } = prepare('examples/redis-ha');
-  const found = { ...scenario, durationUs: 50_000_000, timeline: [] };
-  const text = textOf(found, { kind: 'scenario', path, source }, join('examples', 'out'));
+  const counterexample = { ...scenario, durationUs: 50_000_000, timeline: [] };
+  const text = textOf(counterexample, { kind: 'scenario', path, source }, join('examples', 'out'));
   expect(text).toContain(
     '# mine\nname: found\ndeployment: ../redis-ha # ours\nduration: 50s\ntimeline: []\n',
   );
   expect(text).not.toContain('expect');
 });
 
-it('a file is named after the law or the requirement', () => {
+it('slug turns a property or requirement into a file name', () => {
   expect(slug('p99 downtime within 15s')).toBe('p99-downtime-within-15s');
   expect(slug('{ event: { name: +tilt } }')).toBe('event-name-tilt');
 });

@@ -1,4 +1,6 @@
-/** One small deployment for each way in which people write one down, and what is true of it. */
+/**
+ * Checks each fixture in test/deployments, one per way of writing a deployment, against its `expected.yaml`.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -15,9 +17,9 @@ import { diagnosticsOf } from '../../support/workspace.ts';
 
 const FOLDER = 'test/deployments';
 
-/** `expected.yaml` */
+/** The contents of `expected.yaml`. */
 interface Expected {
-  /** Where the compose file is that is read; none: beside this file. */
+  /** The subfolder with the compose file. Defaults to the fixture's folder. */
   readonly folder?: string;
   readonly master: string;
   readonly replicas: readonly string[];
@@ -25,15 +27,15 @@ interface Expected {
   readonly quorum?: number;
   readonly downAfterMs?: number;
   readonly password?: string;
-  /** Whether another node takes over when the master dies. */
+  /** Whether killing the master leads to a failover. Defaults to true. */
   readonly failsOver?: boolean;
-  /** What a server is when its container has just been started again. */
+  /** The role of each listed server right after its container restarts. */
   readonly startedAgain?: Readonly<Record<string, 'master' | 'replica'>>;
-  /** What the first lines of its account say. */
+  /** Text expected in the first two paragraphs of the run report. */
   readonly says?: string;
-  /** What whoever loads it is told. */
+  /** Text expected in the notes and warnings from loading. */
   readonly told?: string;
-  /** Why it does not start. */
+  /** Text expected in the error, for a deployment that does not start. */
   readonly error?: string;
 }
 
@@ -52,14 +54,14 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
   const folder = join(FOLDER, name, expected.folder ?? '');
 
   if (expected.error !== undefined) {
-    test('does not start, and says why', () => {
+    test('fails to load with the expected error', () => {
       const text = JSON.stringify(diagnosticsOf(() => loadDeployment(folder)));
       expect(text).toMatch(expected.error!);
     });
     return;
   }
 
-  test('has the nodes and settings that its containers have', () => {
+  test('has the expected nodes and settings', () => {
     const deployment = loadDeployment(folder);
     const {
       folder: _,
@@ -79,7 +81,7 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     expect(JSON.stringify(deployment.notes)).toContain(told);
   });
 
-  test('its replicas follow the master, and a failover comes where it should', () => {
+  test('killing the master leads to a failover exactly if expected', () => {
     const prepared = prepare(folder);
     const { document, tests } = simulate(prepared, 1);
     const killed = document.actions.find((action) => action.do === 'kill');
@@ -93,17 +95,17 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     expect(`${answer} ${condition}`.replaceAll('\n', ' ')).toContain(expected.says);
   });
 
-  test.each(Object.entries(expected.startedAgain ?? {}))('%s starts again as a %s', (node, role) => {
+  test.each(Object.entries(expected.startedAgain ?? {}))('%s restarts as a %s', (node, role) => {
     const { scenario } = prepare(folder);
-    const play = new Simulation(
+    const simulation = new Simulation(
       { scenario: { ...scenario, timeline: [] }, isDeployment: false, path: '' },
       1,
     );
-    play.runTo(0);
-    for (const verb of ['kill', 'start'] as const) {
-      play.do({ do: verb, target: [node] });
-      play.runTo(play.nowUs + 1_000_000);
+    simulation.runTo(0);
+    for (const action of ['kill', 'start'] as const) {
+      simulation.do({ do: action, target: [node] });
+      simulation.runTo(simulation.nowUs + 1_000_000);
     }
-    expect(play.look(node)).toMatchObject([{ node, role }]);
+    expect(simulation.look(node)).toMatchObject([{ node, role }]);
   });
 });

@@ -7,20 +7,20 @@ import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-/** `FUZZ_SECONDS=60` makes a long run of it. */
+/** Set `FUZZ_SECONDS=60` to fuzz for that long instead of a fixed number of runs. */
 const SECONDS = Number(process.env.FUZZ_SECONDS ?? 0);
 const LIMITS = SECONDS > 0 ? { numRuns: 1e9, interruptAfterTimeLimit: SECONDS * 1_000 } : { numRuns: 300 };
 
-function seeds(folder: string, end: string): string[] {
+function seeds(folder: string, extension: string): string[] {
   return readdirSync(folder)
-    .filter((name) => name.endsWith(end))
+    .filter((name) => name.endsWith(extension))
     .map((name) => readFileSync(join(folder, name), 'utf8'));
 }
 
 const SCENARIOS = seeds('examples/scenarios', '.yaml');
 const COMPOSE = [...seeds('examples/redis-ha', '.yml'), ...seeds('examples/redis-ha-as-written', '.yml')];
 
-const PIECES = [
+const TOKENS = [
   '"',
   "'",
   '{',
@@ -56,20 +56,20 @@ const PIECES = [
 const edit = fc.record({
   at: fc.nat(),
   remove: fc.nat({ max: 12 }),
-  insert: fc.oneof(fc.constantFrom(...PIECES), fc.string({ maxLength: 6 })),
+  insert: fc.oneof(fc.constantFrom(...TOKENS), fc.string({ maxLength: 6 })),
 });
 
 function mutate(text: string, edits: readonly { at: number; remove: number; insert: string }[]): string {
   let result = text;
   for (const { at, remove, insert } of edits) {
-    const place = at % (result.length + 1);
-    result = result.slice(0, place) + insert + result.slice(place + remove);
+    const offset = at % (result.length + 1);
+    result = result.slice(0, offset) + insert + result.slice(offset + remove);
   }
   return result;
 }
 
-/** A value or an InputError with at least one error at a real place; anything else fails the test. */
-function expectNews(read: () => unknown): void {
+/** Asserts that `read` returns, or throws an InputError whose errors all have valid positions. */
+function expectValueOrInputError(read: () => unknown): void {
   try {
     read();
   } catch (error) {
@@ -91,7 +91,7 @@ test('mutated scenario files give a value or an InputError', { timeout: TIMEOUT_
       fc.constantFrom(...SCENARIOS),
       fc.array(edit, { minLength: 1, maxLength: 6 }),
       (seed, edits) => {
-        expectNews(() => parseScenario(mutate(seed, edits), 'examples/scenarios/x.yaml'));
+        expectValueOrInputError(() => parseScenario(mutate(seed, edits), 'examples/scenarios/x.yaml'));
       },
     ),
     LIMITS,
@@ -108,7 +108,7 @@ test('mutated compose files give a value or an InputError', { timeout: TIMEOUT_M
       fc.array(edit, { minLength: 1, maxLength: 6 }),
       (seed, edits) => {
         writeFileSync(file, mutate(seed, edits));
-        expectNews(() => loadDeployment(file));
+        expectValueOrInputError(() => loadDeployment(file));
       },
     ),
     LIMITS,
@@ -143,7 +143,7 @@ test('mutated configuration lines in a scenario give a value or an InputError', 
   fc.assert(
     fc.property(words, words, (redis, sentinel) => {
       const lines = (parts: string[]) => JSON.stringify([parts.join(' ')]);
-      expectNews(() =>
+      expectValueOrInputError(() =>
         parseScenario(
           `topology: { redis: { r1: ${lines(redis)} }, sentinels: { s1: ${lines(sentinel)} } }`,
           'x.yaml',

@@ -13,7 +13,7 @@ function parse(rest: string) {
   return parseScenario(`${TOPOLOGY}${rest}`, 'dir/demo.yaml');
 }
 
-function verbOf(entry: string) {
+function parseEntry(entry: string) {
   const [first] = parse(`clients: [{ name: app }]\ntimeline:\n  - ${entry}\n`).timeline;
   return first;
 }
@@ -36,11 +36,11 @@ describe('parseScenario', () => {
     expect(scenario.deployment.redis[0]!.config.protectedMode).toBe(false);
   });
 
-  test('the default duration ends 30 s after the last entry is undone', () => {
+  test('the default duration ends 30 s after the last entry ends', () => {
     expect(parse('timeline:\n  - { at: 20s, pause: r1, for: 40s }\n').durationUs).toBe(90_000_000);
   });
 
-  test('entries are sorted by time, those of one time stay in file order', () => {
+  test('entries are sorted by time, and ties keep their file order', () => {
     const { timeline } = parse(
       'timeline:\n  - { at: 2s, kill: r1 }\n  - { at: 1s, kill: r2 }\n  - { at: 2s, start: r1 }\n',
     );
@@ -113,11 +113,11 @@ describe('parseScenario', () => {
       { do: 'names', target: ['r1'], afterUs: 0, forUs: null },
     ],
     ['{ at: 0s, names: { resolvable: r1 } }', 0, { do: 'names', target: ['r1'], afterUs: null, forUs: null }],
-  ])('the verb %s', (entry, atUs, verb) => {
-    expect(verbOf(entry)).toEqual({ atUs, verb });
+  ])('parses the action %s', (entry, atUs, verb) => {
+    expect(parseEntry(entry)).toEqual({ atUs, verb });
   });
 
-  test('client options and their defaults', () => {
+  test('client options are parsed and have defaults', () => {
     const { clients } = parse(
       `clients:
   - { name: app, write: 20ms }
@@ -152,7 +152,7 @@ describe('parseScenario', () => {
     expect(clients[2]).toMatchObject({ discover: ['s1'], rediscover: 'always' });
   });
 
-  test('expectations carry a text for the report', () => {
+  test('expectations have a description for the report', () => {
     const { expect: expectations } = parse(
       `expect:
   - { failover: { within: 10s } }
@@ -176,7 +176,7 @@ describe('parseScenario', () => {
     expect(expectations[3]).toMatchObject({ atMostUs: 3_000_000, atLeastUs: 1_000_000 });
   });
 
-  test('expectations of clients, keys and the time between events', () => {
+  test('expectations on clients, keys and the time between events are parsed', () => {
     const { expect: expectations } = parse(
       `clients:
   - { name: app, discover: sentinel, write: 20ms }
@@ -204,7 +204,7 @@ expect:
     });
   });
 
-  test('network conditions with pairs', () => {
+  test('network conditions support per-pair overrides', () => {
     const { network } = parse(
       'network: { latency: 50us, loss: 0.5, pairs: [{ between: [[a], [r2]], latency: 5ms }] }\n',
     );
@@ -215,33 +215,33 @@ expect:
     });
   });
 
-  test('an explicit empty list of sentinels is meant', () => {
+  test('an explicitly empty sentinels section is accepted', () => {
     expect(parseScenario('topology: { redis: { r1: [] }, sentinels: {} }', 'x').deployment.sentinels).toEqual(
       [],
     );
   });
 
-  test('a verb inside a merged mapping is found', () => {
+  test('an action inherited through a merge key is found', () => {
     const { timeline } = parse('timeline:\n  - &k { at: 1s, kill: r1 }\n  - { <<: *k, at: 2s }\n');
     expect(timeline.map(({ atUs }) => atUs)).toEqual([1_000_000, 2_000_000]);
   });
 });
 
-describe('files', () => {
-  test.each(readdirSync('examples/scenarios'))('the example %s is read without a warning', (name) => {
+describe('loading from files', () => {
+  test.each(readdirSync('examples/scenarios'))('the example %s loads without warnings', (name) => {
     const scenario = loadScenario(`examples/scenarios/${name}`);
     expect(scenario.about).not.toBe('');
     expect(scenario.expect.length).toBeGreaterThan(0);
     expect(scenario.deployment.notes).toEqual([]);
   });
 
-  test('a folder or a file with services is a deployment, another file a scenario', () => {
+  test('a folder or compose file loads as a deployment, any other file as a scenario', () => {
     expect(loadScenarioOrDeployment('examples/redis-ha').kind).toBe('deployment');
     expect(loadScenarioOrDeployment('examples/redis-ha/docker-compose.yml').kind).toBe('deployment');
     expect(loadScenarioOrDeployment('examples/scenarios/master-kill.yaml').kind).toBe('scenario');
   });
 
-  test('a deployment may be named by its whole path', () => {
+  test('a deployment path may be absolute', () => {
     const scenario = parseScenario(
       `deployment: ${resolve('examples/redis-ha')}`,
       'examples/scenarios/x.yaml',
@@ -249,7 +249,7 @@ describe('files', () => {
     expect(scenario.deployment.redis).toHaveLength(3);
   });
 
-  test('a deployment is named relative to the scenario', () => {
+  test("a relative deployment path is resolved from the scenario's folder", () => {
     const scenario = parseScenario(
       'deployment: ../redis-ha\ntimeline:\n  - { at: 0s, kill: redis-master }\n',
       'examples/scenarios/x.yaml',

@@ -1,4 +1,4 @@
-/** What the reader of a service needs to know of all else. */
+/** The project-wide state needed to read one service. */
 import type { Problems } from '../../../util/parsing/problems.ts';
 import type { YamlMapping } from '../../../util/parsing/yamlTree.ts';
 import type { Variables } from './template.ts';
@@ -6,14 +6,14 @@ import type { Variables } from './template.ts';
 export const PORTS_MAX = 100_000;
 
 export interface Around {
-  /** All files, merged. */
+  /** All compose files merged into one tree. */
   readonly model: YamlMapping;
   readonly folder: string;
   readonly variables: Variables;
-  /** How many more ports the services may publish. */
-  readonly left: { ports: number };
-  /** What makes Compose refuse the whole project. */
+  /** Number of ports that the project's services may still publish. */
+  readonly budget: { ports: number };
+  /** Problems that make Compose reject the whole project. */
   readonly problems: Problems;
-  /** What concerns this service alone. */
-  readonly own: Problems;
+  /** Problems that affect only this service. */
+  readonly serviceProblems: Problems;
 }

@@ -1,4 +1,7 @@
-/** Projects that run side by side. Each has its own keys for networks, and they meet on those that Docker knows by one name. */
+/**
+ * Merges compose projects that run side by side. Each has its own network keys; they share a network if its
+ * Docker name is the same.
+ */
 import { basename, dirname, resolve } from 'node:path';
 import { addError, startOf } from '../../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
@@ -8,7 +11,7 @@ import { readNetwork } from './networks.ts';
 import { isTrue, list, mapEntries, mapping, scalar, textOf } from './nodes.ts';
 import type { Project, Surroundings } from './plainFile.ts';
 
-/** Compose leaves out what may not be in a name. */
+/** Normalizes a project name as Compose does: lower case, without invalid characters. */
 export function normalizeName(text: string): string {
   return text
     .toLowerCase()
@@ -16,7 +19,10 @@ export function normalizeName(text: string): string {
     .replace(/^[_-]+/, '');
 }
 
-/** Docker's name of each is its own, or the project's and its key. */
+/**
+ * Maps each volume or network key to its Docker name: the explicit `name`, the key itself if external, or
+ * `<project>_<key>`.
+ */
 export function dockerNames(
   model: YamlMapping,
   section: 'volumes' | 'networks',
@@ -25,32 +31,33 @@ export function dockerNames(
   const names = new Map(section === 'networks' ? [['default', `${project}_default`]] : []);
   for (const [key, { value }] of entriesOf(child(model, section))) {
     const external = child(value, 'external');
-    const own = textOf(child(value, 'name')) || textOf(child(external, 'name'));
-    names.set(key, own || (isTrue(external) ? key : `${project}_${key}`));
+    const explicitName = textOf(child(value, 'name')) || textOf(child(external, 'name'));
+    names.set(key, explicitName || (isTrue(external) ? key : `${project}_${key}`));
   }
   return names;
 }
 
-function renamed(node: YamlNode | undefined, nameOf: (key: string) => string): YamlMapping | null {
+function renameKeys(node: YamlNode | undefined, nameOf: (key: string) => string): YamlMapping | null {
   if (node?.kind !== 'mapping' || node.entries.size === 0) return null;
   return { ...node, entries: new Map([...node.entries].map(([key, entry]) => [nameOf(key), entry])) };
 }
 
-/** The model with other keys for its networks, all of them declared. */
-function withNetworks(model: YamlMapping, nameOf: (key: string) => string): YamlMapping {
-  const own = nameOf('default');
+/** Renames the network keys of a model and declares the default network explicitly. */
+function renameNetworks(model: YamlMapping, nameOf: (key: string) => string): YamlMapping {
+  const defaultKey = nameOf('default');
   const attach = (service: YamlNode): YamlNode => {
     if (service.kind !== 'mapping' || child(service, 'network_mode') !== undefined) return service;
     const networks =
-      renamed(child(service, 'networks'), nameOf) ?? mapping({ [own]: mapping({}, service.at) }, service.at);
+      renameKeys(child(service, 'networks'), nameOf) ??
+      mapping({ [defaultKey]: mapping({}, service.at) }, service.at);
     return merge(
       { ...service, entries: new Map([...service.entries].filter(([key]) => key !== 'networks')) },
       mapping({ networks }, service.at),
     );
   };
-  const declared = renamed(child(model, 'networks'), nameOf);
+  const declared = renameKeys(child(model, 'networks'), nameOf);
   const networks = merge(
-    mapping({ [own]: mapping({}, model.at) }, model.at),
+    mapping({ [defaultKey]: mapping({}, model.at) }, model.at),
     declared ?? mapping({}, model.at),
   );
   const services = child(model, 'services');
@@ -66,15 +73,18 @@ function withNetworks(model: YamlMapping, nameOf: (key: string) => string): Yaml
   };
 }
 
-/** Whether a project needs a network that this one makes: it starts after it. */
+/**
+ * Whether the project `other` declares one of the networks in `keys` as external, and therefore has to start
+ * later.
+ */
 function needsNetwork(other: YamlMapping, otherName: string, keys: ReadonlyMap<string, string>): boolean {
   return [...dockerNames(other, 'networks', otherName)].some(
-    ([key, docker]) => keys.has(docker) && readNetwork(key, other).isExternal,
+    ([key, dockerName]) => keys.has(dockerName) && readNetwork(key, other).isExternal,
   );
 }
 
-/** With these services before the others: Docker gives addresses in the order of the start. */
-function startingWith(first: YamlNode | undefined, model: YamlMapping): YamlMapping {
+/** Moves the services in `first` to the front, because Docker assigns addresses in start order. */
+function withServicesFirst(first: YamlNode | undefined, model: YamlMapping): YamlMapping {
   const services = child(model, 'services');
   if (first?.kind !== 'mapping' || services?.kind !== 'mapping') return model;
   const names = new Set([...first.entries.keys(), ...services.entries.keys()]);
@@ -86,40 +96,45 @@ function startingWith(first: YamlNode | undefined, model: YamlMapping): YamlMapp
   };
 }
 
-/** The project called `name`, with the files of others that run at the same time. */
+/** Merges the model of the project `name` with the compose files of projects that run at the same time. */
 export function withBeside(
-  own: YamlMapping,
+  main: YamlMapping,
   name: string,
   files: readonly string[],
-  surroundings: Surroundings,
-  project: Project,
+  scope: Surroundings,
+  state: Project,
 ): YamlMapping {
-  const keys = new Map([...dockerNames(own, 'networks', name)].map(([key, docker]) => [docker, key]));
-  let beside = mapping({}, own.at);
+  const keys = new Map(
+    [...dockerNames(main, 'networks', name)].map(([key, dockerName]) => [dockerName, key]),
+  );
+  let siblings = mapping({}, main.at);
   let isFirst = false;
   for (const file of files) {
     const at = startOf(file);
     const item = mapping({ path: list([scalar(file, at)], at) }, at);
-    const other = loadInclude(item, surroundings, project, []);
+    const other = loadInclude(item, scope, state, []);
     if (other === null) continue;
     const otherName = normalizeName(textOf(child(other, 'name')) || basename(resolve(dirname(file))));
     const names = dockerNames(other, 'networks', otherName);
     isFirst ||= otherName !== name && needsNetwork(other, otherName, keys);
-    // A network that is there already, made by a project of another name than its folder has.
-    const madeAs = (key: string) =>
+    // Match an external network by its suffix: the project that created it may be named differently from its
+    // folder.
+    const findBySuffix = (key: string) =>
       [...keys].find(
-        ([docker, mine]) => docker.endsWith(`_${key}`) && readNetwork(mine, own).isExternal,
+        ([dockerName, mainKey]) => dockerName.endsWith(`_${key}`) && readNetwork(mainKey, main).isExternal,
       )?.[1];
     const nameOf = (key: string) => {
-      const docker = names.get(key) ?? key;
-      return keys.get(docker) ?? (key === 'default' ? undefined : madeAs(key)) ?? docker;
+      const dockerName = names.get(key) ?? key;
+      return keys.get(dockerName) ?? (key === 'default' ? undefined : findBySuffix(key)) ?? dockerName;
     };
-    const taken = entriesOf(child(other, 'services')).find(([key]) => child(child(own, 'services'), key));
-    if (otherName !== name && taken !== undefined) {
-      addError(project.problems, taken[1].keyAt, `both projects have a service ${taken[0]}`);
+    const duplicate = entriesOf(child(other, 'services')).find(([key]) =>
+      child(child(main, 'services'), key),
+    );
+    if (otherName !== name && duplicate !== undefined) {
+      addError(state.problems, duplicate[1].keyAt, `both projects have a service ${duplicate[0]}`);
     }
-    beside = merge(beside, resourcesOf(otherName === name ? other : withNetworks(other, nameOf)));
+    siblings = merge(siblings, resourcesOf(otherName === name ? other : renameNetworks(other, nameOf)));
   }
-  const both = merge(beside, own);
-  return isFirst ? startingWith(child(own, 'services'), both) : both;
+  const both = merge(siblings, main);
+  return isFirst ? withServicesFirst(child(main, 'services'), both) : both;
 }

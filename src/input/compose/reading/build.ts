@@ -1,4 +1,4 @@
-/** `build:`. */
+/** Reads the `build:` section of a service. */
 import { isAbsolute, join } from 'node:path';
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
@@ -8,12 +8,15 @@ import { readPairs } from './environment.ts';
 import { textOf, textOrNull } from './nodes.ts';
 import { isRemote } from './paths.ts';
 
-export function readBuild(service: YamlMapping, { folder, variables, own }: Around): Build | null {
+export function readBuild(
+  service: YamlMapping,
+  { folder, variables, serviceProblems }: Around,
+): Build | null {
   const node = child(service, 'build');
   if (node?.kind !== 'mapping') return null;
   const context = textOrNull(child(node, 'context')) ?? folder;
   if (isRemote(context)) {
-    addError(own, node.at, 'the image is built from what is on another machine', {
+    addError(serviceProblems, node.at, 'the image is built from what is on another machine', {
       found: context,
       expected: 'a folder of this machine',
     });

@@ -1,8 +1,8 @@
-/** Services that wait for each other: Compose refuses them. */
+/** Detects dependency cycles between services, which Compose rejects. */
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import type { ComposeService } from '../project.ts';
 
-/** Reports the first circle of `dependsOn`. */
+/** Reports the first cycle in `dependsOn`. */
 export function checkCycles(services: readonly ComposeService[], problems: Problems): void {
   const waiting = new Map(services.map((service) => [service.name, new Set(service.dependsOn)] as const));
   const dependants = new Map<string, string[]>(services.map(({ name }) => [name, []]));
@@ -12,20 +12,20 @@ export function checkCycles(services: readonly ComposeService[], problems: Probl
   for (let name = ready.pop(); name !== undefined; name = ready.pop()) {
     waiting.delete(name);
     for (const dependant of dependants.get(name)!) {
-      const left = waiting.get(dependant)!;
-      left.delete(name);
-      if (left.size === 0) ready.push(dependant);
+      const pending = waiting.get(dependant)!;
+      pending.delete(name);
+      if (pending.size === 0) ready.push(dependant);
     }
   }
   if (waiting.size === 0) return;
   const path: string[] = [];
-  // All that is left waits for something that is left.
+  // Every remaining service depends on another remaining one, so this walk reaches a cycle.
   for (let [name] = waiting.keys(); !path.includes(name!); [name] = waiting.get(name!)!) path.push(name!);
   const last = [...waiting.get(path.at(-1)!)!][0]!;
-  const circle = [...path.slice(path.indexOf(last)), last];
+  const cycle = [...path.slice(path.indexOf(last)), last];
   const { at } = services.find(({ name }) => name === last)!;
   addError(problems, at, 'services depend on each other in a circle', {
-    found: circle.join(' -> '),
+    found: cycle.join(' -> '),
     hint: `remove one of them from a depends_on`,
   });
 }

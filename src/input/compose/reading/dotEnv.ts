@@ -1,11 +1,14 @@
-/** `.env` files and those under `env_file`, as Compose reads them. */
+/** Parses `.env` and `env_file` files as Compose does. */
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems, STAND_IN, startOf } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../../util/parsing/source.ts';
 import { replaceVariables, type Variables } from './template.ts';
 
-/** One statement: `export NAME = value`, `NAME: value`, or the bare name of a variable that is set elsewhere. */
+/**
+ * Matches the start of a statement: `export NAME = value`, `NAME: value`, or a bare name whose value is
+ * inherited.
+ */
 const NAME = /(?:export[ \t]+)?([\p{L}\p{N}_.[\]-]+)[ \t]*(?:[=:][ \t]*|(?=\r?\n|$))/uy;
 const BLANK = /(?:\s+|#[^\n]*)*/y;
 const QUOTED = { '"': /"((?:[^"\\]|\\.)*)"/sy, "'": /'((?:[^'\\]|\\.)*)'/sy } as const;
@@ -20,7 +23,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   $: '$$',
 };
 
-interface Reading {
+interface ParserState {
   readonly file: string;
   readonly text: string;
   at: number;
@@ -29,78 +32,81 @@ interface Reading {
   readonly problems: Problems;
 }
 
-function take(reading: Reading, pattern: RegExp): RegExpExecArray | null {
-  pattern.lastIndex = reading.at;
-  const match = pattern.exec(reading.text);
-  if (match !== null) reading.at += match[0].length;
+function take(parser: ParserState, pattern: RegExp): RegExpExecArray | null {
+  pattern.lastIndex = parser.at;
+  const match = pattern.exec(parser.text);
+  if (match !== null) parser.at += match[0].length;
   return match;
 }
 
-function positionOf({ file, text }: Reading, offset: number): Position {
+function positionOf({ file, text }: ParserState, offset: number): Position {
   const before = text.slice(0, offset).split('\n');
   return { file, line: before.length, column: before.at(-1)!.length + 1 };
 }
 
-function withVariables(reading: Reading, start: number, text: string): string {
-  const { known, result, problems } = reading;
+function withVariables(parser: ParserState, start: number, text: string): string {
+  const { known, result, problems } = parser;
   const replaced = replaceVariables(text, { get: (name) => known.get(name) ?? result.get(name) });
   if ('text' in replaced) return replaced.text;
   const hint = replaced.missing === null ? '' : `write ${replaced.missing}=... above this line`;
-  addError(problems, positionOf(reading, start), replaced.refusal, { found: text, hint });
+  addError(problems, positionOf(parser, start), replaced.refusal, { found: text, hint });
   return '';
 }
 
-function restOfLine({ text }: Reading, start: number): string {
+function restOfLine({ text }: ParserState, start: number): string {
   const end = text.indexOf('\n', start);
   return end === -1 ? text.slice(start) : text.slice(start, end);
 }
 
-function readValue(reading: Reading, isRaw: boolean): string | null {
-  const start = reading.at;
-  const quote = reading.text[start];
+function readValue(parser: ParserState, isRaw: boolean): string | null {
+  const start = parser.at;
+  const quote = parser.text[start];
   if (isRaw || (quote !== '"' && quote !== "'")) {
-    const line = take(reading, PLAIN)![0];
+    const line = take(parser, PLAIN)![0];
     const value = line.replace(/ #.*$/, '').trim();
-    return isRaw ? line.replace(/\r$/, '') : withVariables(reading, start, value);
+    return isRaw ? line.replace(/\r$/, '') : withVariables(parser, start, value);
   }
-  const inside = take(reading, QUOTED[quote])?.[1];
+  const inside = take(parser, QUOTED[quote])?.[1];
   if (inside === undefined) return null;
   if (quote === "'") return inside.replaceAll("\\'", "'");
   return withVariables(
-    reading,
+    parser,
     start,
     inside.replace(/\\(.)/gs, (all, letter: string) => ESCAPES[letter] ?? all),
   );
 }
 
-/** False: the rest of the file cannot be read. */
-function readStatement(reading: Reading, isRaw: boolean): boolean {
-  const start = reading.at;
-  const match = take(reading, NAME);
+/** Reads one statement. Returns false on a syntax error, which ends parsing. */
+function readStatement(parser: ParserState, isRaw: boolean): boolean {
+  const start = parser.at;
+  const match = take(parser, NAME);
   if (match === null) {
-    addError(reading.problems, positionOf(reading, start), 'this is no variable', {
-      found: restOfLine(reading, start),
+    addError(parser.problems, positionOf(parser, start), 'this is no variable', {
+      found: restOfLine(parser, start),
       expected: 'NAME=value',
     });
     return false;
   }
   const name = match[1]!;
   if (!/[=:][ \t]*$/.test(match[0])) {
-    const value = reading.known.get(name);
-    if (value !== undefined) reading.result.set(name, value);
+    const value = parser.known.get(name);
+    if (value !== undefined) parser.result.set(name, value);
     return true;
   }
-  const value = readValue(reading, isRaw);
-  if (value !== null) reading.result.set(name, value);
+  const value = readValue(parser, isRaw);
+  if (value !== null) parser.result.set(name, value);
   else {
-    addError(reading.problems, positionOf(reading, start), 'a quotation mark is not closed', {
-      found: restOfLine(reading, start),
+    addError(parser.problems, positionOf(parser, start), 'a quotation mark is not closed', {
+      found: restOfLine(parser, start),
     });
   }
   return value !== null;
 }
 
-/** The variables of the text of such a file. `known` are set already; `isRaw`: nothing in the values is replaced. */
+/**
+ * Parses the text of an env file. `known` holds variables that are already set; `isRaw` takes values
+ * literally.
+ */
 export function parseDotEnv(
   text: string,
   file: string,
@@ -109,74 +115,84 @@ export function parseDotEnv(
   isRaw = false,
 ): ReadonlyMap<string, string> {
   const result = new Map<string, string>();
-  const reading: Reading = { file, text: text.replace(/^\uFEFF/, ''), at: 0, known, result, problems };
-  for (take(reading, BLANK); reading.at < reading.text.length; take(reading, BLANK)) {
-    if (!readStatement(reading, isRaw)) break;
+  const parser: ParserState = { file, text: text.replace(/^\uFEFF/, ''), at: 0, known, result, problems };
+  for (take(parser, BLANK); parser.at < parser.text.length; take(parser, BLANK)) {
+    if (!readStatement(parser, isRaw)) break;
   }
   return result;
 }
 
-const EXAMPLE =
+const EXAMPLE_FILE =
   /^(?:(?:example|sample|template)[._-])?\.?env(?:[._-](?:example|sample|template|tpl|dist|defaults?))?$/i;
 
-/** Many projects have an example that is to be copied; null: the file is there, or no example beside it. */
-function exampleFor(file: string): string | null {
+/**
+ * Finds a template such as `.env.example` next to a missing env file. Null if the file exists or has no
+ * template.
+ */
+function findExample(file: string): string | null {
   if (pathKind(file) !== 'missing') return null;
-  const name = listFolder(dirname(file)).find((each) => EXAMPLE.test(each));
+  const name = listFolder(dirname(file)).find((each) => EXAMPLE_FILE.test(each));
   return name === undefined ? null : join(dirname(file), name);
 }
 
-/** `.env.example`: what people are to copy to `.env` before they start. */
+/** Finds the template to use in place of a missing `.env`. Null for files with any other name. */
 export function exampleOf(file: string): string | null {
-  return basename(file) === '.env' ? exampleFor(file) : null;
+  return basename(file) === '.env' ? findExample(file) : null;
 }
 
 function copyHint(from: string, file: string): string {
   return `copy ${basename(from)} to ${basename(file)}`;
 }
 
-/** Empty: there is no example beside the missing file, and no single other file of variables. */
+/**
+ * Hint to create a missing env file by copying a template or the only `.env.*` file. Empty if there is
+ * neither.
+ */
 export function hintToCopy(file: string): string {
-  const example = exampleFor(file);
+  const example = findExample(file);
   if (example !== null) return copyHint(example, file);
   const [other, ...more] = listFolder(dirname(file)).filter((name) => /^\.env\.[\w-]+$/.test(name));
   return other === undefined || more.length > 0 ? '' : copyHint(other, file);
 }
 
-/** How a variable of the project in this folder is set. */
+/** Hint that explains where to set a variable for the project in `folder`. */
 export function hintToSet(name: string, folder: string): string {
   const file = join(folder, '.env');
-  const example = exampleFor(file);
-  // It is read in place of the missing file, and has no value for it.
+  const example = findExample(file);
+  // The template was read in place of the missing `.env` and has no value for this variable either.
   if (example !== null) return `${copyHint(example, file)}, and write ${name}=... into it`;
-  // People look for it where they type the command.
+  // Users expect the `.env` in the current directory to apply, but Compose reads the one next to the compose
+  // file.
   const isElsewhere = resolve(folder) !== resolve('') && pathKind('.env') === 'file';
   return isElsewhere
     ? `write ${name}=... into ${file}: Docker Compose reads that one, as the first compose file is there`
     : `write ${name}=... into .env`;
 }
 
-/** `isNeeded`: Compose refuses to start without the file. */
-export function warnOfExample(file: string, example: string, isNeeded: boolean, problems: Problems): void {
-  const missing = isNeeded ? 'Docker Compose starts nothing without .env' : 'there is no .env';
+/**
+ * Warns that a template is used in place of `.env`. `isRequired` is true if Compose would not start without
+ * the file.
+ */
+export function warnOfExample(file: string, example: string, isRequired: boolean, problems: Problems): void {
+  const missing = isRequired ? 'Docker Compose starts nothing without .env' : 'there is no .env';
   addWarning(problems, startOf(example), `${missing}: ${basename(example)} is taken in its place`, {
     hint: `cp ${example} ${file}`,
     rule: STAND_IN,
   });
 }
 
-/** The variables of the `.env` file, or of its example; none when there is neither. */
+/** Reads the variables of a `.env` file, falling back to its template. Empty if neither exists. */
 export function readDotEnv(file: string, known: Variables, problems: Problems): Variables {
   const example = exampleOf(file);
   const opened = readText(example ?? file);
   if ('error' in opened) return { get: () => undefined };
-  const found = parseDotEnv(opened.text, example ?? file, known, problems);
-  if (example === null) return found;
-  let isTold = false;
+  const parsed = parseDotEnv(opened.text, example ?? file, known, problems);
+  if (example === null) return parsed;
+  let hasWarned = false;
   const get = (name: string) => {
-    const value = found.get(name);
-    if (value !== undefined && !isTold) warnOfExample(file, example, false, problems);
-    isTold ||= value !== undefined;
+    const value = parsed.get(name);
+    if (value !== undefined && !hasWarned) warnOfExample(file, example, false, problems);
+    hasWarned ||= value !== undefined;
     return value;
   };
   return { get };

@@ -1,4 +1,4 @@
-/** The environment of a service: `env_file`, then `environment`. */
+/** Reads the environment of a service: `env_file`, overridden by `environment`. */
 import { addError } from '../../../util/parsing/problems.ts';
 import { readText } from '../../../util/parsing/source.ts';
 import {
@@ -13,7 +13,10 @@ import { exampleOf, hintToCopy, parseDotEnv, warnOfExample } from './dotEnv.ts';
 import { environmentText, textOf, unsetIn } from './nodes.ts';
 import type { Variables } from './template.ts';
 
-/** Names and values; a name alone takes what the project's variables say, if anything. */
+/**
+ * Reads name-value pairs. A name without a value inherits the project variable, and is omitted if that is
+ * unset.
+ */
 export function readPairs(node: YamlNode | undefined, variables: Variables): ReadonlyMap<string, string> {
   const pairs = new Map<string, string>();
   if (node?.kind !== 'mapping') return pairs;
@@ -24,19 +27,23 @@ export function readPairs(node: YamlNode | undefined, variables: Variables): Rea
   return pairs;
 }
 
-function readFile(node: YamlNode, known: Variables, { own, problems }: Around): ReadonlyMap<string, string> {
+function readEnvFile(
+  node: YamlNode,
+  known: Variables,
+  { serviceProblems, problems }: Around,
+): ReadonlyMap<string, string> {
   const path = child(node, 'path');
-  const named = textOf(path);
-  const example = exampleOf(named);
-  const isNeeded = textOf(child(node, 'required')) !== 'false';
-  if (example !== null) warnOfExample(named, example, isNeeded, problems);
-  const file = example ?? named;
+  const declaredPath = textOf(path);
+  const example = exampleOf(declaredPath);
+  const isRequired = textOf(child(node, 'required')) !== 'false';
+  if (example !== null) warnOfExample(declaredPath, example, isRequired, problems);
+  const file = example ?? declaredPath;
   const opened = readText(file);
   if ('text' in opened) {
-    return parseDotEnv(opened.text, file, known, own, textOf(child(node, 'format')) === 'raw');
+    return parseDotEnv(opened.text, file, known, serviceProblems, textOf(child(node, 'format')) === 'raw');
   }
-  if (isNeeded) {
-    addError(own, path?.at ?? node.at, `env_file: ${opened.error}`, {
+  if (isRequired) {
+    addError(serviceProblems, path?.at ?? node.at, `env_file: ${opened.error}`, {
       found: file,
       hint: hintToCopy(file) || opened.hint,
     });
@@ -44,28 +51,32 @@ function readFile(node: YamlNode, known: Variables, { own, problems }: Around): 
   return new Map();
 }
 
-/** Variables that nobody gives a value: those in the command, and those that `environment` or a build hands on. */
+/**
+ * Lists the variables without a value that the command, entry point, `environment` or build arguments use.
+ */
 export function readUnset(service: YamlMapping, { variables }: Around): readonly string[] {
   const node = child(service, 'environment');
-  const written = readPairs(node, variables);
-  const handedOn = entriesOf(node).flatMap(([name, { value }]) => {
-    if ((written.get(name) ?? '') !== '') return [];
-    const own = unsetIn(value);
-    return own.length === 0 ? [name] : own;
+  const declared = readPairs(node, variables);
+  const inEnvironment = entriesOf(node).flatMap(([name, { value }]) => {
+    if ((declared.get(name) ?? '') !== '') return [];
+    const unset = unsetIn(value);
+    return unset.length === 0 ? [name] : unset;
   });
-  const called = ['command', 'entrypoint'].flatMap((key) => unsetIn(child(service, key)));
-  const built = entriesOf(child(child(service, 'build'), 'args')).flatMap(([, { value }]) => unsetIn(value));
-  return [...new Set([...called, ...handedOn, ...built])];
+  const inCommand = ['command', 'entrypoint'].flatMap((key) => unsetIn(child(service, key)));
+  const inBuildArgs = entriesOf(child(child(service, 'build'), 'args')).flatMap(([, { value }]) =>
+    unsetIn(value),
+  );
+  return [...new Set([...inCommand, ...inEnvironment, ...inBuildArgs])];
 }
 
-export function readEnvironment(service: YamlMapping, around: Around): ReadonlyMap<string, string> {
-  const { variables } = around;
-  const written = readPairs(child(service, 'environment'), variables);
-  const known: Variables = { get: (name) => variables.get(name) ?? written.get(name) };
+export function readEnvironment(service: YamlMapping, context: Around): ReadonlyMap<string, string> {
+  const { variables } = context;
+  const declared = readPairs(child(service, 'environment'), variables);
+  const known: Variables = { get: (name) => variables.get(name) ?? declared.get(name) };
   const environment = new Map<string, string>();
   for (const file of itemsOf(child(service, 'env_file'))) {
-    for (const [name, value] of readFile(file, known, around)) environment.set(name, value);
+    for (const [name, value] of readEnvFile(file, known, context)) environment.set(name, value);
   }
-  for (const [name, value] of written) environment.set(name, value);
+  for (const [name, value] of declared) environment.set(name, value);
   return environment;
 }

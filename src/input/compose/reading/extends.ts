@@ -1,4 +1,4 @@
-/** `extends`: services that take over what another one has. */
+/** Resolves `extends`, by which a service inherits the definition of another. */
 import { dirname } from 'node:path';
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
@@ -7,54 +7,57 @@ import { textOf } from './nodes.ts';
 import { loadPlain, type Project, type Surroundings } from './plainFile.ts';
 import { suggestName } from './suggest.ts';
 
-interface Extending {
-  readonly surroundings: Surroundings;
-  readonly project: Project;
-  /** The files that services are taken from; null: it cannot be read. */
-  readonly others: Map<string, YamlMapping | null>;
-  /** Service as written → with all that it takes over. */
-  readonly done: Map<YamlMapping, YamlMapping>;
+interface ExtendsContext {
+  readonly scope: Surroundings;
+  readonly state: Project;
+  /** Cache of the files that base services come from. An entry is null if the file is unreadable. */
+  readonly files: Map<string, YamlMapping | null>;
+  /** Cache from a service as written to its resolved definition. */
+  readonly resolved: Map<YamlMapping, YamlMapping>;
 }
 
-/** Where a service is looked up, and the services that led there. */
-interface Place {
+/** The file in which a service is looked up, and the `extends` chain that led there. */
+interface Lookup {
   readonly file: string;
   readonly root: YamlMapping;
   readonly path: readonly string[];
 }
 
-const PATH_MAX = 100;
+const CHAIN_LENGTH_MAX = 100;
 
-/** The file that an `extends` names, or the same one. */
-function fileOf(extend: YamlNode, place: Place, extending: Extending): Place | null {
+/** Loads the file that an `extends` names, defaulting to the current file. Null if it is unreadable. */
+function fileOf(extend: YamlNode, lookup: Lookup, context: ExtendsContext): Lookup | null {
   const node = child(extend, 'file');
   const file = textOf(node);
-  if (file === '') return place;
-  const { surroundings, project, others } = extending;
-  if (!others.has(file)) {
-    others.set(file, loadPlain(file, node!.at, { ...surroundings, folder: dirname(file) }, project));
+  if (file === '') return lookup;
+  const { scope, state, files } = context;
+  if (!files.has(file)) {
+    files.set(file, loadPlain(file, node!.at, { ...scope, folder: dirname(file) }, state));
   }
-  const root = others.get(file)!;
-  return root === null ? null : { ...place, file, root };
+  const root = files.get(file)!;
+  return root === null ? null : { ...lookup, file, root };
 }
 
-/** The service that another one extends, and where it was found; null: there is none, which is said. */
+/**
+ * Finds the base service of an `extends` and its location. Reports an error and returns null if it is missing
+ * or the chain is cyclic.
+ */
 function baseOf(
   extend: YamlNode,
-  place: Place,
-  extending: Extending,
-): { readonly base: YamlMapping; readonly found: Place } | null {
-  const from = fileOf(extend, place, extending);
+  lookup: Lookup,
+  context: ExtendsContext,
+): { readonly base: YamlMapping; readonly found: Lookup } | null {
+  const from = fileOf(extend, lookup, context);
   if (from === null) return null;
-  const { problems } = extending.project;
+  const { problems } = context.state;
   const name = textOf(child(extend, 'service'));
   const services = child(from.root, 'services');
   const base = child(services, name);
   const step = `${name} of ${from.file}`;
   const path = [...from.path, step];
-  if (from.path.includes(step) || path.length > PATH_MAX) {
-    const circle = path.slice(Math.max(0, from.path.indexOf(step))).join(' -> ');
-    addError(problems, extend.at, 'services extend each other in a circle', { found: circle });
+  if (from.path.includes(step) || path.length > CHAIN_LENGTH_MAX) {
+    const cycle = path.slice(Math.max(0, from.path.indexOf(step))).join(' -> ');
+    addError(problems, extend.at, 'services extend each other in a circle', { found: cycle });
     return null;
   }
   if (base?.kind === 'mapping') return { base, found: { ...from, path } };
@@ -66,33 +69,33 @@ function baseOf(
   return null;
 }
 
-function extendService(service: YamlMapping, place: Place, extending: Extending): YamlMapping {
+function extendService(service: YamlMapping, lookup: Lookup, context: ExtendsContext): YamlMapping {
   const extend = child(service, 'extends');
-  const known = extending.done.get(service);
+  const known = context.resolved.get(service);
   if (extend === undefined || known !== undefined) return known ?? service;
   const entries = new Map(service.entries);
   entries.delete('extends');
-  const own: YamlMapping = { ...service, entries };
-  const other = baseOf(extend, place, extending);
-  const result = other === null ? own : merge(extendService(other.base, other.found, extending), own);
-  extending.done.set(service, result);
+  const override: YamlMapping = { ...service, entries };
+  const other = baseOf(extend, lookup, context);
+  const result = other === null ? override : merge(extendService(other.base, other.found, context), override);
+  context.resolved.set(service, result);
   return result;
 }
 
-/** The file with all that its services take over. */
+/** Resolves `extends` in all services of a file. */
 export function withExtends(
   root: YamlMapping,
   file: string,
-  surroundings: Surroundings,
-  project: Project,
+  scope: Surroundings,
+  state: Project,
 ): YamlMapping {
   const entry = root.entries.get('services');
   if (entry?.value.kind !== 'mapping') return root;
-  const extending: Extending = { surroundings, project, others: new Map(), done: new Map() };
+  const context: ExtendsContext = { scope, state, files: new Map(), resolved: new Map() };
   const services = [...entry.value.entries].map(([name, service]) => {
     if (service.value.kind !== 'mapping') return [name, service] as const;
-    const place = { file, root, path: [`${name} of ${file}`] };
-    return [name, { ...service, value: extendService(service.value, place, extending) }] as const;
+    const lookup = { file, root, path: [`${name} of ${file}`] };
+    return [name, { ...service, value: extendService(service.value, lookup, context) }] as const;
   });
   const value: YamlMapping = { ...entry.value, entries: new Map(services) };
   return { ...root, entries: new Map([...root.entries, ['services', { ...entry, value }]]) };

@@ -1,4 +1,4 @@
-/** Which compose files make up a project, where they are not all named. */
+/** Finds the compose files that make up a project when they are not all given explicitly. */
 import { basename, dirname, join, resolve } from 'node:path';
 import { addError, addNote, type Problems, startOf } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readYamlText } from '../../../util/parsing/source.ts';
@@ -6,9 +6,9 @@ import { readDotEnv } from './dotEnv.ts';
 import { pathFrom } from './paths.ts';
 import type { Variables } from './template.ts';
 
-/** In the order in which Compose looks for them. */
-const NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
-const OVERRIDES = [
+/** Default file names, in Compose's lookup order. */
+const DEFAULT_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+const OVERRIDE_NAMES = [
   'compose.override.yml',
   'compose.override.yaml',
   'docker-compose.override.yml',
@@ -17,17 +17,17 @@ const OVERRIDES = [
 
 export interface Found {
   readonly files: readonly string[];
-  /** Of `.env`. */
+  /** The variables from `.env`. */
   readonly variables: Variables;
 }
 
-function existing(folder: string, names: readonly string[]): readonly string[] {
+function existingFiles(folder: string, names: readonly string[]): readonly string[] {
   return names.map((name) => join(folder, name)).filter((file) => pathKind(file) === 'file');
 }
 
-/** The compose file of a folder that is read without being named; undefined: none. */
+/** The compose file that Compose reads by default in a folder. Undefined if there is none. */
 export function usualFile(folder: string): string | undefined {
-  return existing(folder, NAMES)[0];
+  return existingFiles(folder, DEFAULT_NAMES)[0];
 }
 
 function firstOf(files: readonly string[], problems: Problems): readonly string[] {
@@ -46,11 +46,14 @@ function hasServices(file: string): boolean {
 }
 
 const FILES_MAX = 100;
-/** Of those that are named in one breath. */
-const BESIDE_MAX = 5;
+/** Maximum number of additional files listed in one hint. */
+const HINT_FILES_MAX = 5;
 
-/** Compose files whose names Compose does not look for. */
-function otherFiles(folder: string): readonly string[] {
+/**
+ * The YAML files in a folder that have `services:`, whatever their name. If some have "compose" in their
+ * name, only those.
+ */
+function listComposeFiles(folder: string): readonly string[] {
   const all = listFolder(folder)
     .filter((name) => /\.ya?ml$/i.test(name))
     .slice(0, FILES_MAX)
@@ -60,45 +63,45 @@ function otherFiles(folder: string): readonly string[] {
   return named.length > 0 ? named : all;
 }
 
-/** What to name instead of a folder without the usual file. */
+/** Hint that suggests which file or subfolder to pass when a folder has no default compose file. */
 function hintFor(folder: string, others: readonly string[]): string {
   if (others.length > 0) {
     const [first = others[0], ...more] = composeFilesIn(folder);
-    const beside = more.slice(0, BESIDE_MAX).map((file) => ` --file ${file}`);
-    return `name the file: ${first}${more.length === 0 ? '' : `, and${beside.join('')} if ${more.length === 1 ? 'both' : 'they'} run together`}`;
+    const fileOptions = more.slice(0, HINT_FILES_MAX).map((file) => ` --file ${file}`);
+    return `name the file: ${first}${more.length === 0 ? '' : `, and${fileOptions.join('')} if ${more.length === 1 ? 'both' : 'they'} run together`}`;
   }
-  const below = listFolder(folder)
+  const subfolder = listFolder(folder)
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .map((name) => join(folder, name))
-    .find((path) => existing(path, NAMES).length > 0);
-  return below === undefined ? '' : `name the folder: ${below}`;
+    .find((path) => existingFiles(path, DEFAULT_NAMES).length > 0);
+  return subfolder === undefined ? '' : `name the folder: ${subfolder}`;
 }
 
-/** Those that speak of a server, by whatever name. */
+/** The compose files in a folder, whatever their name, that mention Redis, Valkey or Sentinel. */
 export function composeFilesIn(folder: string): readonly string[] {
-  return otherFiles(folder).filter((file) => {
+  return listComposeFiles(folder).filter((file) => {
     const opened = readYamlText(file);
     return 'text' in opened && /redis|valkey|sentinel/i.test(opened.text);
   });
 }
 
 function filesIn(folder: string, problems: Problems): readonly string[] {
-  const usual = existing(folder, NAMES);
-  if (usual.length > 0) {
-    return [...firstOf(usual, problems), ...firstOf(existing(folder, OVERRIDES), problems)];
+  const defaults = existingFiles(folder, DEFAULT_NAMES);
+  if (defaults.length > 0) {
+    return [...firstOf(defaults, problems), ...firstOf(existingFiles(folder, OVERRIDE_NAMES), problems)];
   }
-  const others = otherFiles(folder);
+  const others = listComposeFiles(folder);
   if (others.length === 1) return others;
   addError(problems, startOf(folder), 'the folder has no compose file that Docker Compose looks for', {
     found: others.map((file) => basename(file)).join(', '),
-    expected: NAMES.join(', '),
+    expected: DEFAULT_NAMES.join(', '),
     hint: hintFor(folder, others),
   });
   return [];
 }
 
-/** What `docker compose up` reads in a folder. */
-function usualFiles(folder: string, variables: Variables, problems: Problems): readonly string[] {
+/** The files that `docker compose up` reads in a folder, taking COMPOSE_FILE into account. */
+function defaultFiles(folder: string, variables: Variables, problems: Problems): readonly string[] {
   const named = variables.get('COMPOSE_FILE') ?? '';
   if (named === '') return filesIn(folder, problems);
   const separator = variables.get('COMPOSE_PATH_SEPARATOR') || ':';
@@ -108,27 +111,35 @@ function usualFiles(folder: string, variables: Variables, problems: Problems): r
     .map((file) => pathFrom(folder, file));
 }
 
-/** A file alone stands for all that `docker compose up` reads, if it is the first of that. */
-function filesOf(given: readonly string[], folder: string, variables: Variables): readonly string[] {
+/**
+ * If the only given file is the first default file, returns all default files, including the override.
+ * Otherwise returns `given`.
+ */
+function expandGivenFiles(given: readonly string[], folder: string, variables: Variables): readonly string[] {
   if (given.length > 1) return given;
-  const usual = usualFiles(folder, variables, []);
-  return usual.length > 0 && resolve(usual[0]!) === resolve(given[0]!) ? usual : given;
+  const defaults = defaultFiles(folder, variables, []);
+  return defaults.length > 0 && resolve(defaults[0]!) === resolve(given[0]!) ? defaults : given;
 }
 
-/** `given`: compose files, or one folder; nothing: the folder where we are. */
+/**
+ * Finds the project's compose files and variables. `given` is a list of compose files or one folder; empty
+ * means the current directory.
+ */
 export function findFiles(given: readonly string[], problems: Problems): Found {
   const [first = '.'] = given;
   const isFolder = given.length <= 1 && pathKind(first) === 'folder';
   const folder = isFolder ? first : dirname(first);
   const variables = readDotEnv(join(folder, '.env'), new Map(), problems);
-  const files = isFolder ? usualFiles(folder, variables, problems) : filesOf(given, folder, variables);
-  const own = dirname(files[0] ?? first);
-  if (files.length === 0 || resolve(own) === resolve(folder)) return { files, variables };
-  const more = readDotEnv(join(own, '.env'), variables, problems);
+  const files = isFolder
+    ? defaultFiles(folder, variables, problems)
+    : expandGivenFiles(given, folder, variables);
+  const projectFolder = dirname(files[0] ?? first);
+  if (files.length === 0 || resolve(projectFolder) === resolve(folder)) return { files, variables };
+  const more = readDotEnv(join(projectFolder, '.env'), variables, problems);
   return { files, variables: { get: (name) => variables.get(name) ?? more.get(name) } };
 }
 
 /** Whether a folder has a compose file, whatever its name. */
 export function hasProject(folder: string): boolean {
-  return findFiles([folder], []).files.length > 0 || otherFiles(folder).length > 0;
+  return findFiles([folder], []).files.length > 0 || listComposeFiles(folder).length > 0;
 }

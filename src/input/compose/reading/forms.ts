@@ -1,4 +1,4 @@
-/** Compose allows several forms of most things. Here each gets its long one, with paths that lead somewhere from here. */
+/** Normalizes a compose file: converts short syntax to long syntax and resolves relative paths. */
 import type { Problems } from '../../../util/parsing/problems.ts';
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isNull, list, mapEntries, mapping, scalar, textOf, unsetIn, type YamlScalar } from './nodes.ts';
@@ -7,48 +7,51 @@ import { reportNoText } from './shapes.ts';
 import { longPort, longVolume } from './shortForms.ts';
 
 export interface Base {
-  /** What relative paths start from. */
+  /** The base folder for relative paths. */
   readonly folder: string;
   readonly problems: Problems;
 }
 
-type Form = (node: YamlNode, base: Base) => YamlNode;
+type Normalizer = (node: YamlNode, context: Base) => YamlNode;
 
-type Forms = Readonly<Record<string, Form>>;
+type NormalizersByKey = Readonly<Record<string, Normalizer>>;
 
-function withForms(node: YamlNode, forms: Forms, base: Base): YamlNode {
+function normalizeKeys(node: YamlNode, normalizers: NormalizersByKey, context: Base): YamlNode {
   if (node.kind !== 'mapping') return node;
-  return mapEntries(node, (value, key) => (Object.hasOwn(forms, key) ? forms[key]!(value, base) : value));
+  return mapEntries(node, (value, key) =>
+    Object.hasOwn(normalizers, key) ? normalizers[key]!(value, context) : value,
+  );
 }
 
-/** Applies a form to every value. */
-function each(form: Form): Form {
-  return (node, base) => (node.kind === 'mapping' ? mapEntries(node, (value) => form(value, base)) : node);
+/** Applies a normalizer to every value of a mapping. */
+function eachValue(normalize: Normalizer): Normalizer {
+  return (node, context) =>
+    node.kind === 'mapping' ? mapEntries(node, (value) => normalize(value, context)) : node;
 }
 
-function items(form: Form): Form {
-  return (node, base) =>
+function eachItem(normalize: Normalizer): Normalizer {
+  return (node, context) =>
     node.kind === 'list'
       ? list(
-          node.items.map((item) => form(item, base)),
+          node.items.map((item) => normalize(item, context)),
           node.at,
         )
       : node;
 }
 
-function scalars(form: (node: YamlScalar, base: Base) => YamlNode): Form {
-  return (node, base) => (node.kind === 'scalar' && node.value !== null ? form(node, base) : node);
+function ifScalar(normalize: (node: YamlScalar, context: Base) => YamlNode): Normalizer {
+  return (node, context) => (node.kind === 'scalar' && node.value !== null ? normalize(node, context) : node);
 }
 
-/** One or several. */
-function many(form: Form = (node) => node): Form {
-  return (node, base) =>
-    items(form)(node.kind === 'list' || isNull(node) ? node : list([node], node.at), base);
+/** Wraps a single value in a list and applies the normalizer to every item. */
+function oneOrMany(normalize: Normalizer = (node) => node): Normalizer {
+  return (node, context) =>
+    eachItem(normalize)(node.kind === 'list' || isNull(node) ? node : list([node], node.at), context);
 }
 
-const PATH = scalars((node, { folder }) => scalar(pathFrom(folder, node.text), node.at));
+const PATH = ifScalar((node, { folder }) => scalar(pathFrom(folder, node.text), node.at));
 
-const MAYBE_REMOTE_PATH = scalars((node, base) => (isRemote(node.text) ? node : PATH(node, base)));
+const MAYBE_REMOTE_PATH = ifScalar((node, context) => (isRemote(node.text) ? node : PATH(node, context)));
 
 function pair(item: YamlNode): readonly [string, YamlEntry] {
   const text = textOf(item);
@@ -61,16 +64,16 @@ function pair(item: YamlNode): readonly [string, YamlEntry] {
   return [equals === -1 ? text : text.slice(0, equals), { keyAt: item.at, value }];
 }
 
-/** A list of names, or of `name=value`, as a mapping. */
-const pairs: Form = (node, { problems }) => {
+/** Converts a list of `name` or `name=value` items to a mapping. */
+const pairs: Normalizer = (node, { problems }) => {
   if (node.kind !== 'list') return node;
   for (const item of node.items) if (item.kind !== 'scalar') reportNoText(item, problems);
   const texts = node.items.filter((item) => item.kind === 'scalar');
   return { kind: 'mapping', at: node.at, entries: new Map(texts.map(pair)) };
 };
 
-/** `{ name: address }` or `{ name: [address, ...] }` as a list of `name=address`. */
-const hosts: Form = (node) => {
+/** Converts `{ name: address }` or `{ name: [address, ...] }` to a list of `name=address`. */
+const hosts: Normalizer = (node) => {
   if (node.kind !== 'mapping') return node;
   const lines = [...node.entries].flatMap(([name, { value }]) =>
     (value.kind === 'list' ? value.items : [value]).map((item) => scalar(`${name}=${textOf(item)}`, item.at)),
@@ -78,70 +81,71 @@ const hosts: Form = (node) => {
   return list(lines, node.at);
 };
 
-/** A word where a mapping may stand says this of it. */
-function wordFor(key: string): Form {
-  return scalars((node) => mapping({ [key]: node }, node.at));
+/** Expands a scalar shorthand to the mapping `{ [key]: scalar }`. */
+function shorthandFor(key: string): Normalizer {
+  return ifScalar((node) => mapping({ [key]: node }, node.at));
 }
 
-const VOLUME: Form = (node, base) => {
-  const long = scalars((short) => longVolume(short, base.problems))(node, base);
+const VOLUME: Normalizer = (node, context) => {
+  const long = ifScalar((short) => longVolume(short, context.problems))(node, context);
   const isBind = long.kind === 'mapping' && textOf(long.entries.get('type')?.value) === 'bind';
-  return isBind ? withForms(long, { source: PATH }, base) : long;
+  return isBind ? normalizeKeys(long, { source: PATH }, context) : long;
 };
 
-const BUILD: Form = (node, base) =>
-  withForms(
-    wordFor('context')(node, base),
+const BUILD: Normalizer = (node, context) =>
+  normalizeKeys(
+    shorthandFor('context')(node, context),
     {
       context: MAYBE_REMOTE_PATH,
       args: pairs,
-      additional_contexts: (contexts, at) => each(MAYBE_REMOTE_PATH)(pairs(contexts, at), at),
+      additional_contexts: (contexts, inner) => eachValue(MAYBE_REMOTE_PATH)(pairs(contexts, inner), inner),
     },
-    base,
+    context,
   );
 
-const ENV_FILE: Form = (node, base) => withForms(wordFor('path')(node, base), { path: PATH }, base);
+const ENV_FILE: Normalizer = (node, context) =>
+  normalizeKeys(shorthandFor('path')(node, context), { path: PATH }, context);
 
-const SERVICE: Forms = {
+const SERVICE: NormalizersByKey = {
   build: BUILD,
-  configs: items(wordFor('source')),
+  configs: eachItem(shorthandFor('source')),
   depends_on: pairs,
-  env_file: many(ENV_FILE),
+  env_file: oneOrMany(ENV_FILE),
   environment: pairs,
-  extends: (node, base) => withForms(wordFor('service')(node, base), { file: PATH }, base),
+  extends: (node, context) => normalizeKeys(shorthandFor('service')(node, context), { file: PATH }, context),
   extra_hosts: hosts,
   networks: pairs,
-  ports: items((node, base) => scalars((short) => longPort(short, base.problems))(node, base)),
-  secrets: items(wordFor('source')),
-  tmpfs: many(),
-  volumes: items(VOLUME),
+  ports: eachItem((node, context) => ifScalar((short) => longPort(short, context.problems))(node, context)),
+  secrets: eachItem(shorthandFor('source')),
+  tmpfs: oneOrMany(),
+  volumes: eachItem(VOLUME),
 };
 
-/** A local volume that is a folder of this machine. */
-const NAMED_VOLUME: Form = (node, base) => {
+/** Resolves the `device` path of a named volume that binds a host folder. */
+const NAMED_VOLUME: Normalizer = (node, context) => {
   const options = node.kind === 'mapping' ? node.entries.get('driver_opts')?.value : undefined;
   const isBind = options?.kind === 'mapping' && /\bbind\b/.test(textOf(options.entries.get('o')?.value));
   return isBind
-    ? withForms(node, { driver_opts: (opts) => withForms(opts, { device: PATH }, base) }, base)
+    ? normalizeKeys(node, { driver_opts: (opts) => normalizeKeys(opts, { device: PATH }, context) }, context)
     : node;
 };
 
-const INCLUDE: Form = (node, base) =>
-  withForms(
-    wordFor('path')(node, base),
-    { path: many(MAYBE_REMOTE_PATH), project_directory: PATH, env_file: many(PATH) },
-    base,
+const INCLUDE: Normalizer = (node, context) =>
+  normalizeKeys(
+    shorthandFor('path')(node, context),
+    { path: oneOrMany(MAYBE_REMOTE_PATH), project_directory: PATH, env_file: oneOrMany(PATH) },
+    context,
   );
 
-const FILE: Forms = {
-  include: items(INCLUDE),
-  services: each((node, base) => withForms(node, SERVICE, base)),
-  volumes: each(NAMED_VOLUME),
-  configs: each((node, base) => withForms(node, { file: PATH }, base)),
-  secrets: each((node, base) => withForms(node, { file: PATH }, base)),
+const FILE: NormalizersByKey = {
+  include: eachItem(INCLUDE),
+  services: eachValue((node, context) => normalizeKeys(node, SERVICE, context)),
+  volumes: eachValue(NAMED_VOLUME),
+  configs: eachValue((node, context) => normalizeKeys(node, { file: PATH }, context)),
+  secrets: eachValue((node, context) => normalizeKeys(node, { file: PATH }, context)),
 };
 
-/** A whole compose file in its long form. */
-export function inLongForm(root: YamlMapping, base: Base): YamlMapping {
-  return withForms(root, FILE, base) as YamlMapping;
+/** Normalizes a whole compose file. */
+export function inLongForm(root: YamlMapping, context: Base): YamlMapping {
+  return normalizeKeys(root, FILE, context) as YamlMapping;
 }

@@ -1,4 +1,4 @@
-/** `healthcheck:` of a service. */
+/** Reads the `healthcheck:` section of a service and the `depends_on` conditions. */
 import { durationMs } from '../../../util/parsing/goDuration.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
 import { type WrittenCheck, wordsOfTest } from '../../docker/healthCheck.ts';
@@ -28,7 +28,7 @@ export function readHealthCheck(service: YamlMapping): WrittenCheck {
   };
 }
 
-/** Services that have to be so before this one starts. */
+/** The dependencies that must meet `condition` before this service starts. */
 export function neededBefore(
   service: YamlMapping,
   condition: 'service_healthy' | 'service_completed_successfully',

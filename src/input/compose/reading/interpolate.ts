@@ -1,4 +1,4 @@
-/** The variables of a whole YAML tree. */
+/** Substitutes variables throughout a YAML tree. */
 import { addError, addNote, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { hintToSet } from './dotEnv.ts';
@@ -7,16 +7,16 @@ import { replaceVariables, type Variables } from './template.ts';
 
 export interface Interpolation {
   readonly variables: Variables;
-  /** Where `.env` is looked for. */
+  /** The folder that holds `.env`. */
   readonly folder: string;
-  /** Variables that were found not to be set: each is said once. */
+  /** Unset variables already reported, so that each is reported once. */
   readonly unset: Set<string>;
-  /** Those without a value that must have one: the same. */
+  /** Required variables (`${X:?}`) already reported as missing. */
   readonly missing: Set<string>;
   readonly problems: Problems;
 }
 
-function replaced(node: YamlScalar, interpolation: Interpolation): YamlNode {
+function interpolateScalar(node: YamlScalar, interpolation: Interpolation): YamlNode {
   const { variables, folder, unset, missing, problems } = interpolation;
   const result = replaceVariables(node.text, variables);
   if ('refusal' in result) {
@@ -35,12 +35,12 @@ function replaced(node: YamlScalar, interpolation: Interpolation): YamlNode {
       hint: hintToSet(name, folder),
     });
   }
-  const without = [...result.unset, ...result.empty];
-  const names = without.length === 0 ? {} : { unset: without };
+  const valueless = [...result.unset, ...result.empty];
+  const names = valueless.length === 0 ? {} : { unset: valueless };
   return { ...node, value: result.text, text: result.text, ...names };
 }
 
-/** The same tree with its variables replaced; those in keys are left as they are. */
+/** Returns the tree with variables substituted in its values. Keys are left unchanged. */
 export function interpolateTree(node: YamlNode, interpolation: Interpolation): YamlNode {
   if (node.kind === 'mapping') return mapEntries(node, (value) => interpolateTree(value, interpolation));
   if (node.kind === 'list') {
@@ -49,5 +49,7 @@ export function interpolateTree(node: YamlNode, interpolation: Interpolation): Y
       node.at,
     );
   }
-  return typeof node.value === 'string' && node.text.includes('$') ? replaced(node, interpolation) : node;
+  return typeof node.value === 'string' && node.text.includes('$')
+    ? interpolateScalar(node, interpolation)
+    : node;
 }

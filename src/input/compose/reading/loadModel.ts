@@ -1,4 +1,4 @@
-/** Compose files with all that they include and extend, as one tree in its long form. */
+/** Loads compose files, with `include` and `extends` resolved, into one tree in long syntax. */
 import { dirname, join } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
@@ -11,20 +11,20 @@ import { isRemote } from './paths.ts';
 import { loadPlain, type Project, type Surroundings } from './plainFile.ts';
 import type { Variables } from './template.ts';
 
-/** Whether the files of an `include` can be read. */
+/** Whether the paths of an `include` can be loaded. Reports remote, cyclic and missing paths. */
 function checkPaths(
   item: YamlNode,
   paths: readonly YamlNode[],
-  above: readonly string[],
+  ancestors: readonly string[],
   problems: Problems,
 ): boolean {
   const remote = paths.find((path) => isRemote(textOf(path)));
-  const circle = paths.find((path) => above.includes(textOf(path)));
+  const cyclic = paths.find((path) => ancestors.includes(textOf(path)));
   if (remote !== undefined) {
     const found = textOf(remote);
     addWarning(problems, remote.at, 'this is not read: it is on another machine', { found });
-  } else if (circle !== undefined) {
-    const found = [...above, textOf(circle)].join(' -> ');
+  } else if (cyclic !== undefined) {
+    const found = [...ancestors, textOf(cyclic)].join(' -> ');
     addError(problems, item.at, 'files include each other in a circle', { found });
   } else if (paths.length === 0) {
     addError(problems, item.at, 'no file is named', { expected: 'the path of a compose file' });
@@ -32,48 +32,52 @@ function checkPaths(
   return false;
 }
 
-/** The variables of the project, then those of the files that an `include` names, or of the `.env` in its folder. */
+/**
+ * The variables for an `include`: the project's, falling back to the item's `env_file` or else the `.env` in
+ * its folder.
+ */
 function variablesOf(item: YamlNode, folder: string, variables: Variables, problems: Problems): Variables {
   const named = itemsOf(child(item, 'env_file')).map(textOf);
   const files = named.length === 0 ? [join(folder, '.env')] : named;
-  const own = files.map((file) => readDotEnv(file, variables, problems));
-  const inOwn = (name: string) => own.findLast((each) => each.get(name) !== undefined)?.get(name);
-  return { get: (name) => variables.get(name) ?? inOwn(name) };
+  const fromFiles = files.map((file) => readDotEnv(file, variables, problems));
+  const lookUpInFiles = (name: string) =>
+    fromFiles.findLast((each) => each.get(name) !== undefined)?.get(name);
+  return { get: (name) => variables.get(name) ?? lookUpInFiles(name) };
 }
 
-/** One item of `include`: the first file and those over it, with a folder and variables of their own. */
+/** Loads one `include` item: a file and its overrides, with their own project folder and variables. */
 export function loadInclude(
   item: YamlNode,
-  surroundings: Surroundings,
-  project: Project,
-  above: readonly string[],
+  scope: Surroundings,
+  state: Project,
+  ancestors: readonly string[],
 ): YamlMapping | null {
   const paths = itemsOf(child(item, 'path'));
-  if (!checkPaths(item, paths, above, project.problems)) return null;
+  if (!checkPaths(item, paths, ancestors, state.problems)) return null;
   const folder = textOrNull(child(item, 'project_directory')) ?? dirname(textOf(paths[0]));
-  const variables = variablesOf(item, folder, surroundings.variables, project.problems);
+  const variables = variablesOf(item, folder, scope.variables, state.problems);
   const files = paths.map((path) => ({ file: textOf(path), namedAt: path.at }));
-  return loadFiles(files, { folder, variables }, project, above);
+  return loadFiles(files, { folder, variables }, state, ancestors);
 }
 
 const RESOURCES = ['services', 'networks', 'volumes', 'configs', 'secrets'];
 
-/** What others have of a file that they include. */
+/** Keeps only the top-level sections that an `include` imports. */
 export function resourcesOf(model: YamlMapping): YamlMapping {
   return { ...model, entries: new Map([...model.entries].filter(([key]) => RESOURCES.includes(key))) };
 }
 
 function withIncludes(
   root: YamlMapping,
-  surroundings: Surroundings,
-  project: Project,
-  above: readonly string[],
+  scope: Surroundings,
+  state: Project,
+  ancestors: readonly string[],
 ): YamlMapping {
   const items = itemsOf(child(root, 'include'));
   if (items.length === 0) return root;
   let included = mapping({}, root.at);
   for (const item of items) {
-    const loaded = loadInclude(item, surroundings, project, above);
+    const loaded = loadInclude(item, scope, state, ancestors);
     if (loaded !== null) included = merge(included, resourcesOf(loaded));
   }
   return merge(included, root);
@@ -81,24 +85,27 @@ function withIncludes(
 
 export interface NamedFile {
   readonly file: string;
-  /** Where another file names it. */
+  /** The position at which another file refers to this one. Null for a top-level file. */
   readonly namedAt: Position | null;
 }
 
-/** Reads the files, each over those before it. `above`: the files that include these. */
+/**
+ * Loads and merges files; later ones override earlier ones. `ancestors` is the chain of including files, used
+ * to detect cycles.
+ */
 export function loadFiles(
   files: readonly NamedFile[],
-  surroundings: Surroundings,
-  project: Project,
-  above: readonly string[] = [],
+  scope: Surroundings,
+  state: Project,
+  ancestors: readonly string[] = [],
 ): YamlMapping | null {
   let model: YamlMapping | null = null;
   for (const { file, namedAt } of files) {
-    const plain = loadPlain(file, namedAt, surroundings, project);
-    if (plain === null) continue;
-    const whole = withIncludes(plain, surroundings, project, [...above, file]);
-    const own = withExtends(whole, file, surroundings, project);
-    model = merge(model ?? mapping({}, own.at), own);
+    const tree = loadPlain(file, namedAt, scope, state);
+    if (tree === null) continue;
+    const included = withIncludes(tree, scope, state, [...ancestors, file]);
+    const extended = withExtends(included, file, scope, state);
+    model = merge(model ?? mapping({}, extended.at), extended);
   }
   return model;
 }

@@ -1,11 +1,11 @@
-/** How much memory the containers of a service may have. */
+/** Reads the memory limit of a service's containers. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../project.ts';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, b: 1, k: 1024, m: 1_048_576, g: 1_073_741_824 };
 
-/** With the place where it is said; null: no limit. */
+/** The limit in bytes and its position in the file. Null if there is no limit. */
 export function memoryLimit({
   yaml,
 }: ComposeService): { readonly bytes: number; readonly at: Position } | null {

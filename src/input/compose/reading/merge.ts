@@ -1,10 +1,13 @@
-/** Several compose files, or a service and the one that it extends, as one. Both are in their long form. */
+/**
+ * Merges compose files, or a service and its `extends` base, by Compose's rules. Both sides must be in long
+ * syntax.
+ */
 import { posix } from 'node:path';
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isNull, list, mapping, textOf } from './nodes.ts';
 
-/** What is not joined to what was there, but takes its place. */
-const REPLACED: ReadonlySet<string> = new Set(['command', 'entrypoint', 'test', 'config']);
+/** Keys whose value replaces the earlier value instead of being appended to it. */
+const REPLACED_KEYS: ReadonlySet<string> = new Set(['command', 'entrypoint', 'test', 'config']);
 
 function fieldsOf(...names: readonly string[]): (item: YamlNode) => string {
   return (item) =>
@@ -17,7 +20,7 @@ function targetOf(folder: string): (item: YamlNode) => string {
   return (item) => fieldsOf('target')(item) || folder + fieldsOf('source')(item);
 }
 
-/** Lists in which a later item takes the place of an earlier one that this says the same of. */
+/** Identity functions by list key: a later item replaces an earlier item with the same identity. */
 const IDENTITY: Readonly<Record<string, (item: YamlNode) => string>> = {
   aliases: textOf,
   configs: targetOf('/'),
@@ -36,20 +39,22 @@ function mergeLists(items: readonly YamlNode[], key: string): readonly YamlNode[
   return [...new Map(items.map((item) => [IDENTITY[key]!(item), item])).values()];
 }
 
-/** Names and values, where a name alone is a value too: it asks for that of the project. */
-const PAIRS: ReadonlySet<string> = new Set(['args', 'environment']);
+/**
+ * Mappings in which a name without a value still overrides, because it means "inherit the project variable".
+ */
+const VARIABLE_MAPPINGS: ReadonlySet<string> = new Set(['args', 'environment']);
 
 function mergeMappings(before: YamlNode | undefined, value: YamlMapping, key: string): YamlMapping {
   if (before?.kind !== 'mapping') return merge(mapping({}, value.at), value);
   const merged = merge(before, value);
-  if (!PAIRS.has(key)) return merged;
-  const alone = [...value.entries].filter(([, entry]) => isNull(entry.value) && entry.tag === undefined);
-  return { ...merged, entries: new Map([...merged.entries, ...alone]) };
+  if (!VARIABLE_MAPPINGS.has(key)) return merged;
+  const valueless = [...value.entries].filter(([, entry]) => isNull(entry.value) && entry.tag === undefined);
+  return { ...merged, entries: new Map([...merged.entries, ...valueless]) };
 }
 
 function mergeValues(before: YamlNode | undefined, value: YamlNode, key: string): YamlNode {
   if (value.kind === 'mapping') return mergeMappings(before, value, key);
-  if (before === undefined || REPLACED.has(key)) {
+  if (before === undefined || REPLACED_KEYS.has(key)) {
     return value.kind === 'list' ? list(mergeLists(value.items, key), value.at) : value;
   }
   if (isNull(value)) return before;
@@ -57,16 +62,16 @@ function mergeValues(before: YamlNode | undefined, value: YamlNode, key: string)
   return list(mergeLists([...before.items, ...value.items], key), before.at);
 }
 
-function mergeEntries(before: YamlEntry | undefined, own: YamlEntry, key: string): YamlEntry {
-  const { tag, ...entry } = own;
+function mergeEntries(before: YamlEntry | undefined, override: YamlEntry, key: string): YamlEntry {
+  const { tag, ...entry } = override;
   const value = mergeValues(tag === '!override' ? undefined : before?.value, entry.value, key);
   return { keyAt: before?.keyAt ?? entry.keyAt, value };
 }
 
-/** `own` over `base`. */
-export function merge(base: YamlMapping, own: YamlMapping): YamlMapping {
+/** Merges `override` into `base`, honouring the `!reset` and `!override` tags. */
+export function merge(base: YamlMapping, override: YamlMapping): YamlMapping {
   const entries = new Map(base.entries);
-  for (const [key, entry] of own.entries) {
+  for (const [key, entry] of override.entries) {
     if (entry.tag === '!reset') entries.delete(key);
     else entries.set(key, mergeEntries(entries.get(key), entry, key));
   }

@@ -1,4 +1,4 @@
-/** Volumes, configs and secrets: what is visible in the containers of a service. */
+/** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
 import { posix } from 'node:path';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/source.ts';
@@ -14,7 +14,7 @@ import type { Around } from './around.ts';
 import { hintToSet } from './dotEnv.ts';
 import { isTrue, textOf, textOrNull } from './nodes.ts';
 
-function clean(target: string): string {
+function normalizeTarget(target: string): string {
   const path = posix.normalize(target);
   return path.length > 1 ? path.replace(/\/$/, '') : path;
 }
@@ -34,14 +34,14 @@ function definitionOf(
   return null;
 }
 
-/** A named volume may stand for a folder of this machine. */
-function deviceOf(node: YamlNode, name: string, around: Around): string | null {
-  const options = child(definitionOf(node, 'volumes', name, around) ?? undefined, 'driver_opts');
+/** The host folder that a named volume binds through `driver_opts`. Null for an ordinary volume. */
+function deviceOf(node: YamlNode, name: string, context: Around): string | null {
+  const options = child(definitionOf(node, 'volumes', name, context) ?? undefined, 'driver_opts');
   const device = child(options, 'device');
   if (device === undefined || !/\bbind\b/.test(textOf(child(options, 'o')))) return null;
   if (pathKind(textOf(device)) === 'missing') {
     addWarning(
-      around.own,
+      context.serviceProblems,
       device.at,
       `the folder of the volume ${name} is not there, and Docker does not make it`,
       {
@@ -53,15 +53,19 @@ function deviceOf(node: YamlNode, name: string, around: Around): string | null {
   return textOrNull(device);
 }
 
-/** What Docker makes where there is nothing, unless it is told not to. */
-function checkSource(node: YamlNode, source: string, { own }: Around): void {
+/** Reports a missing bind source if `create_host_path` is false. Otherwise Docker creates the folder. */
+function checkSource(node: YamlNode, source: string, { serviceProblems }: Around): void {
   const creates = textOf(child(child(node, 'bind'), 'create_host_path')) !== 'false';
   if (creates || pathKind(source) !== 'missing') return;
-  addError(own, node.at, 'there is nothing to mount, and create_host_path is false', { found: source });
+  addError(serviceProblems, node.at, 'there is nothing to mount, and create_host_path is false', {
+    found: source,
+  });
 }
 
-/** Whether Docker makes the volume, and no service that has it as well gives what is in there to somebody else. */
-function isRoots(name: string | null, { model }: Around): boolean {
+/**
+ * Whether a volume stays owned by root: Docker creates it, and no service that mounts it runs chown or chmod.
+ */
+function isRootOwned(name: string | null, { model }: Around): boolean {
   const definition = child(child(model, 'volumes'), name ?? '');
   if (isTrue(child(definition, 'external'))) return false;
   return !entriesOf(child(model, 'services')).some(([, { value }]) => {
@@ -71,40 +75,44 @@ function isRoots(name: string | null, { model }: Around): boolean {
   });
 }
 
-function volumeMount(node: YamlNode, around: Around): Mount {
+function volumeMount(node: YamlNode, context: Around): Mount {
   const type = textOf(child(node, 'type'));
   const source = textOrNull(child(node, 'source'));
-  const target = clean(textOf(child(node, 'target')));
+  const target = normalizeTarget(textOf(child(node, 'target')));
   if (!target.startsWith('/')) {
-    addError(around.own, node.at, 'Docker mounts only at absolute paths', {
+    addError(context.serviceProblems, node.at, 'Docker mounts only at absolute paths', {
       found: target,
       expected: '/...',
     });
   }
   const isNamed = type === 'volume' && source !== null;
-  if (type === 'bind' && source !== null) checkSource(node, source, around);
-  const folder = type === 'bind' ? source : isNamed ? deviceOf(node, source, around) : null;
+  if (type === 'bind' && source !== null) checkSource(node, source, context);
+  const folder = type === 'bind' ? source : isNamed ? deviceOf(node, source, context) : null;
   return {
     target,
     source: folder,
     content: null,
     readOnly: isTrue(child(node, 'read_only')),
-    ...(type === 'volume' && folder === null && isRoots(source, around) ? { isRoots: true } : {}),
+    ...(type === 'volume' && folder === null && isRootOwned(source, context) ? { isRoots: true } : {}),
     at: node.at,
   };
 }
 
-/** Where files go that have no absolute target. */
-const FOLDERS = { configs: '/', secrets: '/run/secrets' } as const;
+/** Base folders for configs and secrets without an absolute target. */
+const BASE_FOLDERS = { configs: '/', secrets: '/run/secrets' } as const;
 
-function contentOf(node: YamlNode, definition: YamlNode, { variables, folder, own }: Around): string | null {
+function contentOf(
+  node: YamlNode,
+  definition: YamlNode,
+  { variables, folder, serviceProblems }: Around,
+): string | null {
   const content = child(definition, 'content');
   if (content !== undefined) return textOf(content);
   const name = textOrNull(child(definition, 'environment'));
   if (name === null) return null;
   const value = variables.get(name);
   if (value === undefined) {
-    addError(own, node.at, `the variable ${name} is not set`, {
+    addError(serviceProblems, node.at, `the variable ${name} is not set`, {
       found: name,
       hint: hintToSet(name, folder),
     });
@@ -112,32 +120,36 @@ function contentOf(node: YamlNode, definition: YamlNode, { variables, folder, ow
   return value ?? '';
 }
 
-/** Files are mounted read-only; text is copied into the container. */
-function fileMount(node: YamlNode, section: keyof typeof FOLDERS, around: Around): Mount | null {
+/**
+ * The mount of a config or secret. A file is mounted read-only; inline content is copied into the container.
+ */
+function fileMount(node: YamlNode, section: keyof typeof BASE_FOLDERS, context: Around): Mount | null {
   const name = textOf(child(node, 'source'));
-  const definition = definitionOf(node, section, name, around);
+  const definition = definitionOf(node, section, name, context);
   if (definition === null) return null;
-  const target = clean(posix.resolve(FOLDERS[section], textOf(child(node, 'target')) || name));
-  const content = contentOf(node, definition, around);
+  const target = normalizeTarget(posix.resolve(BASE_FOLDERS[section], textOf(child(node, 'target')) || name));
+  const content = contentOf(node, definition, context);
   const source = textOrNull(child(definition, 'file'));
   if (source === null && content === null) {
-    addError(around.own, node.at, `Docker Compose cannot mount ${name}: it is kept elsewhere`, {
+    addError(context.serviceProblems, node.at, `Docker Compose cannot mount ${name}: it is kept elsewhere`, {
       found: name,
       expected: `${name} with file, content or environment`,
     });
   } else if (source !== null && pathKind(source) === 'missing') {
     const at = child(definition, 'file')!.at;
-    addError(around.own, at, `${name} cannot be mounted: there is no such file`, { found: source });
+    addError(context.serviceProblems, at, `${name} cannot be mounted: there is no such file`, {
+      found: source,
+    });
   }
   return { target, source, content, readOnly: content === null, at: node.at };
 }
 
-function temporary(node: YamlNode): Mount {
-  const target = clean(textOf(node).split(':', 1)[0]!);
+function tmpfsMount(node: YamlNode): Mount {
+  const target = normalizeTarget(textOf(node).split(':', 1)[0]!);
   return { target, source: null, content: null, readOnly: false, at: node.at };
 }
 
-/** The volumes of a service, then those of the services that `volumes_from` leads to, where nothing else is mounted. */
+/** The volumes of a service, plus those inherited through `volumes_from` whose target is still free. */
 function volumesOf(service: YamlMapping, { model }: Around): readonly YamlNode[] {
   const services = new Set<YamlNode>([service]);
   for (const each of services) {
@@ -148,31 +160,31 @@ function volumesOf(service: YamlMapping, { model }: Around): readonly YamlNode[]
   }
   const volumes = new Map<string, YamlNode>();
   for (const node of [...services].flatMap((each) => itemsOf(child(each, 'volumes')))) {
-    const target = clean(textOf(child(node, 'target')));
+    const target = normalizeTarget(textOf(child(node, 'target')));
     if (!volumes.has(target)) volumes.set(target, node);
   }
   return [...volumes.values()];
 }
 
-export function readMounts(service: YamlMapping, around: Around): readonly Mount[] {
-  const files = (section: keyof typeof FOLDERS) =>
-    itemsOf(child(service, section)).map((node) => fileMount(node, section, around));
+export function readMounts(service: YamlMapping, context: Around): readonly Mount[] {
+  const files = (section: keyof typeof BASE_FOLDERS) =>
+    itemsOf(child(service, section)).map((node) => fileMount(node, section, context));
   const mounts = [
-    ...volumesOf(service, around).map((node) => volumeMount(node, around)),
-    ...itemsOf(child(service, 'tmpfs')).map(temporary),
+    ...volumesOf(service, context).map((node) => volumeMount(node, context)),
+    ...itemsOf(child(service, 'tmpfs')).map(tmpfsMount),
     ...files('configs'),
     ...files('secrets'),
   ];
   return mounts.filter((mount) => mount !== null);
 }
 
-/** Where named volumes are mounted → their names. */
-export function readVolumeNames(service: YamlMapping, around: Around): ReadonlyMap<string, string> {
-  const volumes = volumesOf(service, around).filter((node) => textOf(child(node, 'type')) === 'volume');
+/** Maps the mount path of each named volume to the volume's name. */
+export function readVolumeNames(service: YamlMapping, context: Around): ReadonlyMap<string, string> {
+  const volumes = volumesOf(service, context).filter((node) => textOf(child(node, 'type')) === 'volume');
   return new Map(
     volumes.flatMap((node) => {
       const name = textOf(child(node, 'source'));
-      return name === '' ? [] : [[clean(textOf(child(node, 'target'))), name] as const];
+      return name === '' ? [] : [[normalizeTarget(textOf(child(node, 'target'))), name] as const];
     }),
   );
 }

@@ -1,4 +1,4 @@
-/** Networks, and how the containers of a service are reached. */
+/** Reads networks and a service's network settings: attachments, extra hosts, links and published ports. */
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import type { Attachment, ComposeNetwork, PublishedPort } from '../project.ts';
@@ -6,7 +6,7 @@ import { type Around, PORTS_MAX } from './around.ts';
 import { isTrue, textOf, textOrNull } from './nodes.ts';
 import { ipamOf, isInside } from './subnets.ts';
 
-const DEFAULT = 'default';
+const DEFAULT_NETWORK = 'default';
 
 function nameOf(key: string, node: YamlNode | undefined): string {
   const external = child(node, 'external');
@@ -15,7 +15,7 @@ function nameOf(key: string, node: YamlNode | undefined): string {
   );
 }
 
-function isOfMachines(network: YamlNode | undefined): boolean {
+function isPhysicalNetwork(network: YamlNode | undefined): boolean {
   return /^(?:macvlan|ipvlan)$/.test(textOf(child(network, 'driver')));
 }
 
@@ -30,28 +30,28 @@ export function readNetwork(key: string, model: YamlMapping): ComposeNetwork {
     range: textOrNull(child(ipam, 'ip_range')),
     isExternal: child(node, 'external') !== undefined && textOf(child(node, 'external')) !== 'false',
     isHost: driver === 'host' || nameOf(key, node) === 'host',
-    isOfMachines: isOfMachines(node),
+    isPhysical: isPhysicalNetwork(node),
     isOverlay: driver === 'overlay',
   };
 }
 
-/** Docker gives no container an address that its network does not have. */
-function checkAddress(node: YamlNode | undefined, name: string, { model, own }: Around): void {
+/** Reports a static address outside the network's subnet, which Docker rejects. */
+function checkAddress(node: YamlNode | undefined, name: string, { model, serviceProblems }: Around): void {
   const address = textOf(node);
   const network = child(child(model, 'networks'), name);
   if (address === '' || child(network, 'external') !== undefined) return;
   const { subnet } = readNetwork(name, model);
   if (subnet !== null && isInside(address, subnet)) return;
-  addError(own, node!.at, `the network ${name} has no such address`, {
+  addError(serviceProblems, node!.at, `the network ${name} has no such address`, {
     found: address,
     expected: subnet === null ? `a subnet under ipam of the network ${name}` : `an address of ${subnet}`,
   });
 }
 
-const OTHER_MODE = /^(?:|host|none|bridge|(?:service|container):.*)$/;
+const BUILT_IN_MODE = /^(?:|host|none|bridge|(?:service|container):.*)$/;
 
-export function readAttachments(service: YamlMapping, around: Around): readonly Attachment[] {
-  const { model, problems } = around;
+export function readAttachments(service: YamlMapping, context: Around): readonly Attachment[] {
+  const { model, problems } = context;
   const networks = child(service, 'networks');
   const mode = child(service, 'network_mode');
   const entries = networks?.kind === 'mapping' ? [...networks.entries] : [];
@@ -60,26 +60,30 @@ export function readAttachments(service: YamlMapping, around: Around): readonly 
       addError(problems, mode.at, 'network_mode and networks exclude each other', { found: textOf(mode) });
     }
     const name = textOf(mode);
-    // Any other name is that of a network, as Docker knows it.
-    return OTHER_MODE.test(name) ? [] : [{ network: name, aliases: [], address: null }];
+    // Any other mode is the Docker name of a network.
+    return BUILT_IN_MODE.test(name) ? [] : [{ network: name, aliases: [], address: null }];
   }
-  if (entries.length === 0) return [{ network: DEFAULT, aliases: [], address: null }];
+  if (entries.length === 0) return [{ network: DEFAULT_NETWORK, aliases: [], address: null }];
   return entries.map(([network, { keyAt, value }]) => {
     const message = `there is no network ${network} under networks at the top level`;
-    const isSaid = problems.some((problem) => problem.message === message);
-    if (network !== DEFAULT && !isSaid && child(child(model, 'networks'), network) === undefined) {
+    const isReported = problems.some((problem) => problem.message === message);
+    if (
+      network !== DEFAULT_NETWORK &&
+      !isReported &&
+      child(child(model, 'networks'), network) === undefined
+    ) {
       addError(problems, keyAt, message, {
         found: network,
         hint: `add ${network}: to the networks at the end of the file, or name the file that has it before this one`,
       });
     }
     const aliases = itemsOf(child(value, 'aliases')).map(textOf);
-    checkAddress(child(value, 'ipv4_address'), network, around);
+    checkAddress(child(value, 'ipv4_address'), network, context);
     return { network, aliases, address: textOrNull(child(value, 'ipv4_address')) };
   });
 }
 
-/** `name=address` or `name:address`. */
+/** Reads `extra_hosts` entries, written as `name=address` or `name:address`. */
 export function readExtraHosts(service: YamlMapping, { problems }: Around): ReadonlyMap<string, string> {
   const hosts = new Map<string, string>();
   for (const item of itemsOf(child(service, 'extra_hosts'))) {
@@ -94,7 +98,7 @@ export function readExtraHosts(service: YamlMapping, { problems }: Around): Read
   return hosts;
 }
 
-/** Name → service: `service` or `service:name`. */
+/** Reads `links` entries (`service` or `service:alias`) into a map from hostname to service. */
 export function readLinks(service: YamlMapping): ReadonlyMap<string, string> {
   return new Map(
     itemsOf(child(service, 'links')).map((item) => {
@@ -111,7 +115,7 @@ function rangeOf(text: string): { readonly first: number; readonly length: numbe
 
 const PORT_MAX = 65_535;
 
-function readPort(node: YamlNode, { problems, left }: Around): readonly PublishedPort[] {
+function readPort(node: YamlNode, { problems, budget }: Around): readonly PublishedPort[] {
   const protocol = textOf(child(node, 'protocol')).toLowerCase();
   if (protocol !== '' && protocol !== 'tcp') return [];
   const target = rangeOf(textOf(child(node, 'target')));
@@ -125,9 +129,9 @@ function readPort(node: YamlNode, { problems, left }: Around): readonly Publishe
   if (published !== null && target.length > 1 && target.length !== published.length) {
     addError(problems, node.at, 'the two ranges of ports have different lengths');
   }
-  left.ports -= target.length;
-  if (left.ports < 0) {
-    if (left.ports + target.length >= 0) {
+  budget.ports -= target.length;
+  if (budget.ports < 0) {
+    if (budget.ports + target.length >= 0) {
       addError(problems, node.at, `the services publish more than ${PORTS_MAX} ports`);
     }
     return [];
@@ -140,19 +144,22 @@ function readPort(node: YamlNode, { problems, left }: Around): readonly Publishe
   }));
 }
 
-/** A network without a bridge to the host, by which a port of it could lead to a container. */
-function hasNoWayIn(name: string, model: YamlMapping): boolean {
+/** Whether a network has no bridge to the host, so that ports cannot be published through it. */
+function isUnbridged(name: string, model: YamlMapping): boolean {
   const network = child(child(model, 'networks'), name);
-  return isTrue(child(network, 'internal')) || isOfMachines(network);
+  return isTrue(child(network, 'internal')) || isPhysicalNetwork(network);
 }
 
-/** Published TCP ports; on the network of the host, and on those without a way in, Docker publishes none. */
-export function readPorts(service: YamlMapping, around: Around): readonly PublishedPort[] {
+/**
+ * Reads the published TCP ports. Docker publishes none with host networking, or if all of the service's
+ * networks are unbridged.
+ */
+export function readPorts(service: YamlMapping, context: Around): readonly PublishedPort[] {
   const mode = child(service, 'network_mode');
   if (textOf(mode) === 'host') return [];
   const networks = child(service, 'networks');
   const names =
-    networks?.kind === 'mapping' && networks.entries.size > 0 ? networks.entries.keys() : [DEFAULT];
-  if (mode === undefined && [...names].every((name) => hasNoWayIn(name, around.model))) return [];
-  return itemsOf(child(service, 'ports')).flatMap((node) => readPort(node, around));
+    networks?.kind === 'mapping' && networks.entries.size > 0 ? networks.entries.keys() : [DEFAULT_NETWORK];
+  if (mode === undefined && [...names].every((name) => isUnbridged(name, context.model))) return [];
+  return itemsOf(child(service, 'ports')).flatMap((node) => readPort(node, context));
 }

@@ -1,4 +1,4 @@
-/** Small changes to YAML trees that keep the positions. */
+/** Constructors and accessors for YAML nodes that preserve source positions. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { itemsOf, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 
@@ -13,7 +13,7 @@ export function list(items: readonly YamlNode[], at: Position): YamlList {
   return { kind: 'list', at, items };
 }
 
-/** Values under their names; what is undefined is left out. */
+/** Builds a mapping node, omitting undefined values. */
 export function mapping(values: Readonly<Record<string, YamlNode | undefined>>, at: Position): YamlMapping {
   const entries = new Map<string, YamlEntry>();
   for (const [key, value] of Object.entries(values)) {
@@ -26,7 +26,7 @@ export function isNull(node: YamlNode | undefined): boolean {
   return node === undefined || (node.kind === 'scalar' && node.value === null);
 }
 
-/** The same mapping with other values. */
+/** Returns a copy of the mapping with `change` applied to each value. */
 export function mapEntries(
   node: YamlMapping,
   change: (value: YamlNode, key: string, entry: YamlEntry) => YamlNode,
@@ -37,18 +37,18 @@ export function mapEntries(
   return { ...node, entries: new Map(entries) };
 }
 
-/** What a scalar says; empty when there is none. */
+/** The text of a scalar. Empty for any other node. */
 export function textOf(node: YamlNode | undefined): string {
   return node?.kind === 'scalar' ? node.text : '';
 }
 
-/** As textOf, but null where nothing is written. */
+/** Like {@link textOf}, but null instead of an empty string. */
 export function textOrNull(node: YamlNode | undefined): string | null {
   const text = textOf(node);
   return text === '' ? null : text;
 }
 
-/** Variables that somebody has written there, and that have no value. */
+/** The variables used in a scalar or list that have no value. */
 export function unsetIn(node: YamlNode | undefined): readonly string[] {
   return itemsOf(node).flatMap((item) => (item.kind === 'scalar' ? (item.unset ?? []) : []));
 }
@@ -57,7 +57,7 @@ export function isTrue(node: YamlNode | undefined): boolean {
   return /^(?:true|y|yes|on|1|t)$/i.test(textOf(node));
 }
 
-/** As Go prints a number that is no integer to it: from a million on with an exponent. */
+/** Formats a float as Go does: with an exponent from 1e6 upwards and below 1e-4. */
 function floatText(value: number): string {
   const size = Math.abs(value);
   const isPlain = size === 0 || (size >= 1e-4 && size < 1e6) || !Number.isFinite(value);
@@ -66,14 +66,20 @@ function floatText(value: number): string {
 
 const INTEGER_MAX = 2n ** 64n - 1n;
 
-/** Of digits alone. A 0 before them makes an octal number, or with an 8 or 9 among them one that is no integer. */
+/**
+ * Formats a digit string as Go's YAML parser reads it. A leading 0 makes it octal, or a float if it contains
+ * an 8 or 9.
+ */
 function digitsText(digits: string): string {
   if (/^0[0-7]+$/.test(digits)) return String(BigInt(`0o${digits}`));
   const isInteger = !/^0./.test(digits) && BigInt(digits) <= INTEGER_MAX;
   return isInteger ? digits : floatText(Number(digits));
 }
 
-/** A value as the environment gets it: a number loses what says nothing (`7.0` is 7, `010` is 8). Null: none. */
+/**
+ * The text of a value as the container's environment receives it. Numbers are normalized (`7.0` becomes 7,
+ * `010` becomes 8). Null for a null or non-scalar node.
+ */
 export function environmentText(node: YamlNode): string | null {
   if (node.kind !== 'scalar' || node.value === null) return null;
   const { value, text } = node;

@@ -1,4 +1,4 @@
-/** How many containers, and how long they have to stop. */
+/** Reads the container count and the stop grace period of a service. */
 import { DEFAULT_STOP_GRACE_MS } from '../../../domain/deployment/deployment.ts';
 import { durationMs } from '../../../util/parsing/goDuration.ts';
 import { addError } from '../../../util/parsing/problems.ts';
@@ -23,7 +23,10 @@ export function readStopGraceMs(service: YamlMapping, { problems }: Around): num
 
 export const CONTAINERS_MAX = 1_000;
 
-/** What says that there is one on each machine of a swarm. Who names the container has one machine. */
+/**
+ * The `deploy.mode` node if the service runs once per swarm machine. Undefined if a container name, a machine
+ * constraint or an explicit count fixes the number.
+ */
 export function onEachMachine(service: YamlMapping): YamlNode | undefined {
   const mode = child(child(service, 'deploy'), 'mode');
   const isGlobal = textOf(mode) === 'global' && child(service, 'container_name') === undefined;
@@ -34,7 +37,7 @@ export function countedBy(service: YamlMapping): YamlNode | undefined {
   return child(service, 'scale') ?? child(child(service, 'deploy'), 'replicas');
 }
 
-/** `scale`, `deploy.replicas`, or `deploy.mode`. */
+/** The number of containers, from `scale`, `deploy.replicas` or `deploy.mode`. */
 export function readCount(service: YamlMapping, { model, problems }: Around): number {
   const node = countedBy(service);
   if (node === undefined) return onEachMachine(service) === undefined ? 1 : swarmMachines(model);

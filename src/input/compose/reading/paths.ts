@@ -1,28 +1,28 @@
-/** Paths as they are written in compose files. */
+/** Classifies and resolves the paths in compose files. */
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 
 const WINDOWS_DRIVE = /^[A-Za-z]:/;
 
-/** `C:\data`, `\\server\share`. */
+/** Whether a path is an absolute Windows path, such as `C:\data` or `\\server\share`. */
 function isWindowsAbsolute(path: string): boolean {
   return WINDOWS_DRIVE.test(path) || path.startsWith('\\\\');
 }
 
-/** In the short form of a volume: a path on this machine, not the name of a volume. */
+/** Whether the source of a short-syntax volume is a host path rather than a volume name. */
 export function isPath(source: string): boolean {
   return /^[./~]/.test(source) || isWindowsAbsolute(source);
 }
 
-/** Where a path leads that is written relative to `folder`. */
+/** Resolves a path relative to `folder`, expanding `~`. */
 export function pathFrom(folder: string, path: string): string {
   if (isWindowsAbsolute(path)) return path;
   const [from, rest] = /^~(?=$|[/\\])/.test(path) ? [homedir(), path.slice(1)] : [folder, path];
-  const written = rest.replaceAll('\\', '/').replace(/\/+$/, '');
-  return isAbsolute(path) ? written || '/' : join(from, written);
+  const normalized = rest.replaceAll('\\', '/').replace(/\/+$/, '');
+  return isAbsolute(path) ? normalized || '/' : join(from, normalized);
 }
 
-/** `https://...`, `git@...`, `docker-image://...`: nothing on this machine. */
+/** Whether a path is a remote reference, such as `https://...`, `git@...` or `docker-image://...`. */
 export function isRemote(path: string): boolean {
   return /^(?:[a-z][a-z0-9+-]*:\/\/|git@|github\.com\/)/i.test(path);
 }

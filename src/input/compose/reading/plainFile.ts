@@ -1,4 +1,4 @@
-/** One compose file as a tree: variables replaced, in its long form. */
+/** Loads one compose file into a tree, with variables substituted and in long syntax. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, startOf } from '../../../util/parsing/problems.ts';
 import { readYamlText } from '../../../util/parsing/source.ts';
@@ -9,18 +9,18 @@ import { merge } from './merge.ts';
 import { isNull, mapping } from './nodes.ts';
 import type { Variables } from './template.ts';
 
-/** What all files of a project share. */
+/** State shared by all files of a project while it loads. */
 export interface Project {
   readonly problems: Problems;
   readonly unset: Set<string>;
   readonly missing: Set<string>;
-  /** File → its tree as written; null: it cannot be read. */
+  /** Cache of parsed files by path. An entry is null if the file is unreadable. */
   readonly parsed: Map<string, YamlMapping | null>;
-  /** What was read so far: how many files, each as often as it is included, and how much text. */
+  /** Totals for the size limits: files loaded (counted once per inclusion) and characters read. */
   readonly read: { files: number; letters: number };
 }
 
-/** What relative paths and variables mean in a file. */
+/** The base folder and variables that apply to a file. */
 export interface Surroundings {
   readonly folder: string;
   readonly variables: Variables;
@@ -37,7 +37,7 @@ export function newProject(problems: Problems): Project {
 }
 
 const FILES_MAX = 200;
-const LETTERS_MAX = 1_048_576;
+const CHARACTERS_MAX = 1_048_576;
 
 function parse(file: string, namedAt: Position | null, { problems, read }: Project): YamlMapping | null {
   const opened = readYamlText(file);
@@ -46,7 +46,7 @@ function parse(file: string, namedAt: Position | null, { problems, read }: Proje
     return null;
   }
   read.letters += opened.text.length;
-  if (read.letters > LETTERS_MAX) {
+  if (read.letters > CHARACTERS_MAX) {
     addError(problems, namedAt ?? startOf(file), 'the compose files are too large', {
       expected: 'at most 1 MiB in all of them',
     });
@@ -66,32 +66,35 @@ function parse(file: string, namedAt: Position | null, { problems, read }: Proje
   return null;
 }
 
-/** The tree of a file as it is written. `namedAt`: where the file is named. */
-export function parseFile(file: string, namedAt: Position | null, project: Project): YamlMapping | null {
-  const known = project.parsed.get(file);
+/**
+ * Parses a file, with caching and without substituting variables. `namedAt` is the position that refers to
+ * the file.
+ */
+export function parseFile(file: string, namedAt: Position | null, state: Project): YamlMapping | null {
+  const known = state.parsed.get(file);
   if (known !== undefined) return known;
-  const root = parse(file, namedAt, project);
-  project.parsed.set(file, root);
+  const root = parse(file, namedAt, state);
+  state.parsed.set(file, root);
   return root;
 }
 
-/** Without what it includes and extends. */
+/** Loads a file without resolving `include` and `extends`. */
 export function loadPlain(
   file: string,
   namedAt: Position | null,
   { folder, variables }: Surroundings,
-  project: Project,
+  state: Project,
 ): YamlMapping | null {
-  const { problems, unset, missing, read } = project;
+  const { problems, unset, missing, read } = state;
   if (read.files++ >= FILES_MAX) {
     if (read.files === FILES_MAX + 1) {
       addError(problems, namedAt ?? startOf(file), `more than ${FILES_MAX} files are included and extended`);
     }
     return null;
   }
-  const root = parseFile(file, namedAt, project);
+  const root = parseFile(file, namedAt, state);
   if (root === null) return null;
   const tree = interpolateTree(root, { variables, folder, unset, missing, problems }) as YamlMapping;
-  // What is still a variable is no port and no volume, which is no second mistake.
+  // An unsubstituted variable is not a valid port or volume; suppress these follow-up errors.
   return inLongForm(tree, { folder, problems: missing.size === 0 ? problems : [] });
 }

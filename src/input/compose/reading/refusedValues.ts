@@ -1,6 +1,6 @@
 /**
- * Values that Docker Compose refuses, although it is clear what they mean: the project is read as it is meant, and its owner is told.
- * `scripts/compose.ts` holds this against a real Compose.
+ * Warns of values that Docker Compose rejects although their meaning is clear; the project is still read as
+ * intended. `scripts/compose.ts` verifies these checks against a real Docker Compose.
  */
 import { durationMs } from '../../../util/parsing/goDuration.ts';
 import { suggestion } from '../../../util/parsing/nearest.ts';
@@ -8,9 +8,9 @@ import { addWarning, type Details, type Problems } from '../../../util/parsing/p
 import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isNull, textOf, unsetIn } from './nodes.ts';
 
-/** What is wrong with a value; `at`: a place within it. */
-type Refusal = Details & { readonly why: string; readonly at?: YamlNode['at'] };
-type Check = (node: YamlNode) => Refusal | null;
+/** The reason why a value is rejected. `at` optionally points to a position inside the value. */
+type Rejection = Details & { readonly why: string; readonly at?: YamlNode['at'] };
+type Check = (node: YamlNode) => Rejection | null;
 
 const isText: Check = (node) =>
   node.kind !== 'scalar' || typeof node.value === 'string' || node.value === null
@@ -25,10 +25,12 @@ const isSingle: Check = (node) =>
 const isList: Check = (node) =>
   node.kind === 'list' ? null : { why: 'this is no list', hint: 'write a - before each item' };
 
-/** Without the variables that people keep to themselves, nobody knows the value. */
-function matches(isRight: (text: string) => boolean, what: string, expected: string): Check {
+/**
+ * Builds a check for scalar values. Values with unset variables pass, because their real content is unknown.
+ */
+function matches(isValid: (text: string) => boolean, what: string, expected: string): Check {
   return (node) =>
-    node.kind !== 'scalar' || node.value === null || unsetIn(node).length > 0 || isRight(node.text)
+    node.kind !== 'scalar' || node.value === null || unsetIn(node).length > 0 || isValid(node.text)
       ? null
       : { why: `${node.text} is no ${what}`, expected };
 }
@@ -48,7 +50,7 @@ const isAddress = matches((text) => /^[\d.]+$|:/.test(text), 'address', 'one in 
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
 const isCondition = matches((text) => CONDITIONS.includes(text), 'condition', CONDITIONS.join(', '));
 
-/** Of a list of names nothing is left but the names. */
+/** Null entries pass: they come from the short list syntax, which has no conditions. */
 const hasCondition: Check = (node) =>
   isNull(node) || child(node, 'condition') !== undefined
     ? null
@@ -61,8 +63,8 @@ const hasBareNames: Check = (node) => {
     : { why: `a blank stands after ${name!.trim()}`, hint: 'write no blanks around =', at: entry.keyAt };
 };
 
-function hasKeys(words: string): Check {
-  const known = words.split(' ');
+function hasKeys(keys: string): Check {
+  const known = keys.split(' ');
   return (node) => {
     const [key, entry] =
       entriesOf(node).find(([each]) => !known.includes(each) && !each.startsWith('x-')) ?? [];
@@ -79,7 +81,7 @@ const hasOneCount: Check = (node) => {
     : { why: 'scale and deploy.replicas differ', hint: 'remove one of them', at: scale.at };
 };
 
-/** Paths in the long form; `*` is any name or item, `a|b` either. */
+/** Checks by path in the long syntax. `*` matches any key or list item, and `a|b` matches either key. */
 const CHECKS: readonly (readonly [path: string, check: Check])[] = [
   ['name|version', isText],
   ['networks.*.ipam', hasKeys('config driver options')],
@@ -110,7 +112,7 @@ const CHECKS: readonly (readonly [path: string, check: Check])[] = [
   ['services.*.ports.*.host_ip', isAddress],
 ];
 
-function below(node: YamlNode, step: string): readonly YamlNode[] {
+function childrenAt(node: YamlNode, step: string): readonly YamlNode[] {
   if (step !== '*') return step.split('|').flatMap((key) => child(node, key) ?? []);
   return node.kind === 'list' ? node.items : entriesOf(node).map(([, { value }]) => value);
 }
@@ -119,11 +121,14 @@ export function warnOfRefusedValues(model: YamlMapping, problems: Problems): voi
   for (const [path, check] of CHECKS) {
     const nodes = path
       .split('.')
-      .reduce<readonly YamlNode[]>((above, step) => above.flatMap((node) => below(node, step)), [model]);
+      .reduce<readonly YamlNode[]>(
+        (parents, step) => parents.flatMap((node) => childrenAt(node, step)),
+        [model],
+      );
     for (const node of nodes) {
-      const refusal = check(node);
-      if (refusal === null) continue;
-      const { why, at = node.at, ...details } = refusal;
+      const rejection = check(node);
+      if (rejection === null) continue;
+      const { why, at = node.at, ...details } = rejection;
       addWarning(problems, at, `Docker Compose refuses the file: ${why}`, {
         ...details,
         rule: 'does-not-start',

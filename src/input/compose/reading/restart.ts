@@ -1,11 +1,11 @@
-/** Who starts a container again that has ended by itself. */
+/** Reads the restart policy of a service. */
 import { child, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
 import type { RestartPolicy } from '../project.ts';
 import { textOf } from './nodes.ts';
 import { isForSwarm } from './swarm.ts';
 
-/** As people write it → as Docker calls it. */
-const NAMES: ReadonlyMap<string, RestartPolicy['name']> = new Map([
+/** Maps the spellings in compose files to Docker's policy names. */
+const POLICY_NAMES: ReadonlyMap<string, RestartPolicy['name']> = new Map([
   ['on-failure', 'on-failure'],
   ['unless-stopped', 'unless-stopped'],
   ['always', 'always'],
@@ -13,16 +13,16 @@ const NAMES: ReadonlyMap<string, RestartPolicy['name']> = new Map([
 ]);
 
 /**
- * `restart: on-failure:5`, unless `deploy.restart_policy` is there: Docker Compose reads that alone, then. A swarm reads nothing else, and
- * puts a new container in place of one that ends, unless it is told not to.
+ * Reads `deploy.restart_policy` if present, as Docker Compose does, and otherwise `restart` (such as
+ * `on-failure:5`). A swarm ignores `restart` and by default replaces every container that exits.
  */
 export function readRestart(service: YamlMapping): RestartPolicy {
   const deploy = child(child(service, 'deploy'), 'restart_policy');
   const isSwarm = isForSwarm(service);
-  const [word = '', retries = ''] =
+  const [condition = '', retries = ''] =
     deploy === undefined && !isSwarm
       ? textOf(child(service, 'restart')).split(':')
       : [textOf(child(deploy, 'condition')), textOf(child(deploy, 'max_attempts'))];
-  const usual = word === '' && isSwarm ? 'always' : 'no';
-  return { name: NAMES.get(word) ?? usual, retriesMax: Number.parseInt(retries, 10) || 0 };
+  const fallback = condition === '' && isSwarm ? 'always' : 'no';
+  return { name: POLICY_NAMES.get(condition) ?? fallback, retriesMax: Number.parseInt(retries, 10) || 0 };
 }

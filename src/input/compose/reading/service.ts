@@ -1,4 +1,4 @@
-/** One service of the merged files. */
+/** Reads and validates one service of the merged compose files. */
 import { basename, dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
@@ -21,14 +21,14 @@ export function profilesOf(service: YamlMapping): readonly string[] {
   return itemsOf(child(service, 'profiles')).map(textOf);
 }
 
-/** A service that has to be there, and where it is named. */
-interface Needed {
+/** A reference to a service that this one depends on. */
+interface Dependency {
   readonly name: string;
   readonly at: Position;
   readonly isRequired: boolean;
 }
 
-function neededBy(service: YamlMapping): readonly Needed[] {
+function dependenciesOf(service: YamlMapping): readonly Dependency[] {
   const depends = child(service, 'depends_on');
   const entries = depends?.kind === 'mapping' ? [...depends.entries] : [];
   const mode = child(service, 'network_mode');
@@ -47,14 +47,14 @@ function neededBy(service: YamlMapping): readonly Needed[] {
   ];
 }
 
-/** The services that start before this one. Compose refuses a project in which one is missing. */
+/** The services that start before this one. Reports a missing required dependency, which Compose rejects. */
 function readDependsOn(
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
   { model, problems }: Around,
 ): readonly string[] {
-  const needed = neededBy(service);
-  for (const { name, at, isRequired } of needed) {
+  const dependencies = dependenciesOf(service);
+  for (const { name, at, isRequired } of dependencies) {
     if (active.has(name) || !isRequired) continue;
     const inactive = child(child(model, 'services'), name);
     const profiles = inactive?.kind === 'mapping' ? profilesOf(inactive).join(', ') : '';
@@ -69,14 +69,14 @@ function readDependsOn(
       },
     );
   }
-  return [...new Set(needed.map(({ name }) => name))].filter((name) => active.has(name));
+  return [...new Set(dependencies.map(({ name }) => name))].filter((name) => active.has(name));
 }
 
 function checkImage(
   name: string,
   at: Position,
   service: YamlMapping,
-  { folder, problems, own }: Around,
+  { folder, problems, serviceProblems }: Around,
 ): void {
   const image = child(service, 'image');
   const text = textOf(image);
@@ -90,26 +90,33 @@ function checkImage(
       });
       return;
     }
-    const usual = usualFile(dirname(at.file));
-    const isOver = usual !== undefined && basename(usual) !== basename(at.file);
+    const defaultFile = usualFile(dirname(at.file));
+    const mayBeOverride = defaultFile !== undefined && basename(defaultFile) !== basename(at.file);
     addError(problems, at, `the service ${name} has neither image nor build`, {
       found: name,
-      hint: isOver ? `if this file changes another one, name both: -f ${usual} -f ${at.file}` : '',
+      hint: mayBeOverride
+        ? `if this file changes another one, name both: -f ${defaultFile} -f ${at.file}`
+        : '',
     });
   } else if (/\s|[:/@]$/.test(text)) {
-    addError(own, image!.at, 'Docker knows no such name of an image', { found: text, expected: 'name:tag' });
+    addError(serviceProblems, image!.at, 'Docker knows no such name of an image', {
+      found: text,
+      expected: 'name:tag',
+    });
   }
 }
 
-/** Compose refuses a name that two containers are to have, Docker one with other characters. */
+/**
+ * Reports a duplicate `container_name`, which Compose rejects, and invalid characters, which Docker rejects.
+ */
 function checkContainerName(
   name: string,
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
-  { problems, own }: Around,
+  { problems, serviceProblems }: Around,
 ): void {
   const node = child(service, 'container_name');
-  // Without the variables that people keep to themselves, nobody knows the name.
+  // The real name is unknown if it uses an unset variable.
   if (node === undefined || unsetIn(node).length > 0) return;
   const text = textOf(node);
   const first = [...active].find(([, other]) => textOf(child(other, 'container_name')) === text)?.[0];
@@ -125,7 +132,7 @@ function checkContainerName(
     );
   }
   if (/^[a-z\d][\w.-]+$/i.test(text)) return;
-  addError(own, node.at, `${name} does not start: Docker refuses the name of its container`, {
+  addError(serviceProblems, node.at, `${name} does not start: Docker refuses the name of its container`, {
     found: text,
     expected: 'two or more letters, digits, _, . and -, the first a letter or a digit',
     hint: `container_name: ${text.replace(/^\W+|\W+$/g, '').replace(/[^\w.-]+/g, '-') || name}`,
@@ -147,40 +154,40 @@ export function readService(
   at: Position,
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
-  around: Around,
+  context: Around,
 ): ComposeService {
   const text = (key: string) => textOrNull(child(service, key));
   const image = text('image') ?? '';
-  const build = readBuild(service, around);
-  checkImage(name, at, service, around);
-  checkContainerName(name, service, active, around);
-  checkHealth(service, around);
+  const build = readBuild(service, context);
+  checkImage(name, at, service, context);
+  checkContainerName(name, service, active, context);
+  checkHealth(service, context);
   return {
     name,
     at,
     yaml: service,
     image,
     build,
-    entrypoint: readWords(child(service, 'entrypoint'), around),
-    command: readWords(child(service, 'command'), around),
-    environment: readEnvironment(service, around),
-    unset: readUnset(service, around),
-    mounts: readMounts(service, around),
-    volumes: readVolumeNames(service, around),
+    entrypoint: readWords(child(service, 'entrypoint'), context),
+    command: readWords(child(service, 'command'), context),
+    environment: readEnvironment(service, context),
+    unset: readUnset(service, context),
+    mounts: readMounts(service, context),
+    volumes: readVolumeNames(service, context),
     workingFolder: text('working_dir'),
     user: text('user'),
     containerName: text('container_name'),
     hostname: text('hostname'),
     networkMode: text('network_mode'),
-    networks: readAttachments(service, around),
-    extraHosts: readExtraHosts(service, around),
+    networks: readAttachments(service, context),
+    extraHosts: readExtraHosts(service, context),
     links: readLinks(service),
-    ports: readPorts(service, around),
-    dependsOn: readDependsOn(service, active, around),
-    count: readCount(service, around),
-    stopGraceMs: readStopGraceMs(service, around),
+    ports: readPorts(service, context),
+    dependsOn: readDependsOn(service, active, context),
+    count: readCount(service, context),
+    stopGraceMs: readStopGraceMs(service, context),
     restart: readRestart(service),
     profiles: profilesOf(service),
-    problems: around.own,
+    problems: context.serviceProblems,
   };
 }

@@ -1,4 +1,4 @@
-/** What may stand where in a compose file. Compose refuses all else. */
+/** Validates the keys and value types of a compose file. Compose rejects anything that is not listed here. */
 import { dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { suggestion } from '../../../util/parsing/nearest.ts';
@@ -9,11 +9,14 @@ import { isNull } from './nodes.ts';
 
 type Kind = 'text' | 'list' | 'mapping' | 'nothing';
 
-/** Key → what it may hold. */
-type Shape = ReadonlyMap<string, readonly Kind[]>;
+/** Maps each allowed key to its allowed value kinds. */
+type Schema = ReadonlyMap<string, readonly Kind[]>;
 
-/** `'text list'` → the keys that may hold either. */
-function shape(kinds: Readonly<Record<string, string>>): Shape {
+/**
+ * Builds a schema from entries such as `'text list': 'dns tmpfs'`, which give value kinds and the keys that
+ * allow them.
+ */
+function schema(kinds: Readonly<Record<string, string>>): Schema {
   return new Map(
     Object.entries(kinds).flatMap(([allowed, keys]) =>
       keys
@@ -24,13 +27,13 @@ function shape(kinds: Readonly<Record<string, string>>): Shape {
   );
 }
 
-const TOP = shape({
+const TOP_LEVEL = schema({
   text: 'name version',
   list: 'include',
   mapping: 'configs models networks secrets services volumes',
 });
 
-const SERVICE = shape({
+const SERVICE = schema({
   text: `attach cgroup cgroup_parent container_name cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period
     cpu_rt_runtime cpu_shares cpus cpuset domainname hostname image init ipc isolation mac_address mem_limit
     mem_reservation mem_swappiness memswap_limit network_mode oom_kill_disable oom_score_adj pids_limit platform
@@ -46,7 +49,7 @@ const SERVICE = shape({
   'mapping nothing': 'deploy develop',
 });
 
-const BUILD = shape({
+const BUILD = schema({
   text: 'context dockerfile dockerfile_inline isolation network no_cache privileged provenance pull sbom shm_size target',
   'text list': 'no_cache_filter',
   list: 'cache_from cache_to entitlements platforms secrets tags',
@@ -54,44 +57,47 @@ const BUILD = shape({
   mapping: 'ulimits',
 });
 
-const ATTACHMENT = shape({
+const ATTACHMENT = schema({
   text: 'gw_priority interface_name ipv4_address ipv6_address mac_address priority',
   list: 'aliases link_local_ips',
   mapping: 'driver_opts',
 });
 
-const NETWORK = shape({
+const NETWORK = schema({
   text: 'attachable driver enable_ipv4 enable_ipv6 internal name',
   'text mapping': 'external',
   'list mapping': 'labels',
   mapping: 'driver_opts ipam',
 });
 
-const VOLUME = shape({
+const VOLUME = schema({
   text: 'driver name',
   'text mapping': 'external',
   'list mapping': 'labels',
   mapping: 'driver_opts',
 });
 
-const FILE = shape({
+const FILE = schema({
   text: 'content driver environment file name template_driver',
   'text mapping': 'external',
   'list mapping': 'labels',
   mapping: 'driver_opts',
 });
 
-const VOLUME_ITEM = shape({
+const VOLUME_ITEM = schema({
   text: 'consistency read_only source target type',
   mapping: 'bind image tmpfs volume',
 });
 
-const PORT_ITEM = shape({ text: 'app_protocol host_ip mode name protocol published target' });
+const PORT_ITEM = schema({ text: 'app_protocol host_ip mode name protocol published target' });
 
-const FILE_ITEM = shape({ text: 'gid mode source target uid' });
+const FILE_ITEM = schema({ text: 'gid mode source target uid' });
 
-/** Lists of mappings; the items of all others are texts. */
-const ITEMS: ReadonlyMap<string, Shape | null> = new Map([
+/**
+ * Item schemas of the service lists that may hold mappings; null means unchecked. All other lists hold only
+ * scalars.
+ */
+const ITEMS: ReadonlyMap<string, Schema | null> = new Map([
   ['configs', FILE_ITEM],
   ['devices', null],
   ['env_file', null],
@@ -124,7 +130,7 @@ function checkValue(key: string, { value }: YamlEntry, allowed: readonly Kind[],
   }
 }
 
-function checkKeys(node: YamlNode | undefined, where: string, known: Shape, problems: Problems): void {
+function checkKeys(node: YamlNode | undefined, where: string, known: Schema, problems: Problems): void {
   if (node?.kind !== 'mapping') return;
   for (const [key, entry] of node.entries) {
     const allowed = known.get(key);
@@ -147,7 +153,9 @@ export function reportNoText(item: YamlNode, problems: Problems): void {
   });
 }
 
-/** `- ./conf: /conf` is a mapping, where `- ./conf:/conf` is meant. */
+/**
+ * Checks list items. Catches `- ./conf: /conf`, which YAML reads as a mapping, written for `- ./conf:/conf`.
+ */
 function checkItems(service: YamlNode, problems: Problems): void {
   if (service.kind !== 'mapping') return;
   for (const [key, { value }] of service.entries) {
@@ -162,12 +170,15 @@ function checkItems(service: YamlNode, problems: Problems): void {
   }
 }
 
-function checkEach(node: YamlNode | undefined, what: string, known: Shape, problems: Problems): void {
+function checkEach(node: YamlNode | undefined, what: string, known: Schema, problems: Problems): void {
   if (node?.kind !== 'mapping') return;
   for (const [name, { value }] of node.entries) checkKeys(value, `the ${what} ${name}`, known, problems);
 }
 
-/** Before there was `services:`, they stood at the top level. */
+/**
+ * Whether a file uses Compose format version 1, which has the services at the top level instead of under
+ * `services:`.
+ */
 export function isFirstFormat(model: YamlNode): boolean {
   const looksLikeService = ({ value }: YamlEntry) =>
     child(value, 'image') !== undefined || child(value, 'build') !== undefined;
@@ -175,17 +186,17 @@ export function isFirstFormat(model: YamlNode): boolean {
   return !model.entries.has('services') && [...model.entries.values()].some(looksLikeService);
 }
 
-function reportFirstFormat(at: Position, problems: Problems): void {
+function reportVersion1Format(at: Position, problems: Problems): void {
   addError(problems, at, 'this is the first format of compose files, which Docker Compose no longer reads', {
     expected: 'the services under services:',
     hint: 'write services: in the first line and indent all else',
   });
 }
 
-/** Checks the merged files, in their long form. */
+/** Validates the merged files, which must be in long syntax. */
 export function checkShapes(model: YamlMapping, problems: Problems): void {
   if (isFirstFormat(model)) {
-    reportFirstFormat(model.at, problems);
+    reportVersion1Format(model.at, problems);
     return;
   }
   if (!model.entries.has('services')) {
@@ -197,7 +208,7 @@ export function checkShapes(model: YamlMapping, problems: Problems): void {
     });
     return;
   }
-  checkKeys(model, 'a compose file', TOP, problems);
+  checkKeys(model, 'a compose file', TOP_LEVEL, problems);
   const services = child(model, 'services');
   checkEach(services, 'service', SERVICE, problems);
   for (const { value } of services?.kind === 'mapping' ? services.entries.values() : []) {

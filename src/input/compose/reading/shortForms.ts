@@ -1,10 +1,10 @@
-/** The short forms of volumes, ports and the like, written out: one item of a list becomes a mapping. */
+/** Expands the short syntax of volumes and ports into long-syntax mappings. */
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { mapping, scalar, type YamlScalar } from './nodes.ts';
 import { isPath } from './paths.ts';
 
-/** `C:\conf:/conf:ro` in its parts; the colon after a drive letter separates nothing. */
+/** Splits a volume such as `C:\conf:/conf:ro` at its colons, except the one after a drive letter. */
 function volumeParts(text: string): readonly string[] {
   const parts: string[] = [];
   for (const part of text.split(':')) {
@@ -15,7 +15,7 @@ function volumeParts(text: string): readonly string[] {
   return parts;
 }
 
-/** `source:target:options`, or the target of a volume without a name. */
+/** Expands `source:target:options`, or the bare target of an anonymous volume. */
 export function longVolume(node: YamlScalar, problems: Problems): YamlNode {
   const { text, at } = node;
   const parts = text.length <= 2 ? [text] : volumeParts(text);
@@ -50,20 +50,20 @@ function isPort(range: string): boolean {
   return first <= last && last <= PORT_MAX;
 }
 
-/** Docker Compose refuses the whole file for it, whatever the service is. */
-function reportNoPort({ text, at }: YamlScalar, groups: PortGroups, problems: Problems): void {
+/** Reports a port out of range. Docker Compose rejects the whole file for it, whichever service it is in. */
+function reportInvalidPort({ text, at }: YamlScalar, groups: PortGroups, problems: Problems): void {
   const { target = '', published = '' } = groups;
-  const [what, range] = isPort(target) ? ['hostPort', published] : ['containerPort', target];
+  const [field, range] = isPort(target) ? ['hostPort', published] : ['containerPort', target];
   if (isPort(range)) return;
   const isHyphenForColon = /^\d+-\d+$/.test(text);
-  addError(problems, at, `Docker Compose refuses the file: 'invalid ${what}: ${range}'`, {
+  addError(problems, at, `Docker Compose refuses the file: 'invalid ${field}: ${range}'`, {
     found: text,
     expected: `published:target, each up to ${PORT_MAX}`,
     hint: isHyphenForColon ? `"${text.replace('-', ':')}"` : '',
   });
 }
 
-/** `127.0.0.1:8000-8005:9000-9005/tcp` and shorter. */
+/** Expands a port such as `127.0.0.1:8000-8005:9000-9005/tcp`; only the target is required. */
 export function longPort(node: YamlScalar, problems: Problems): YamlNode {
   const { text, at } = node;
   const groups: PortGroups | undefined = PORT.exec(text)?.groups;
@@ -74,17 +74,17 @@ export function longPort(node: YamlScalar, problems: Problems): YamlNode {
     });
     return node;
   }
-  reportNoPort(node, groups, problems);
-  const given = (name: string) => {
+  reportInvalidPort(node, groups, problems);
+  const group = (name: string) => {
     const value = groups[name]?.replace(/^\[|\]$/g, '') ?? '';
     return value === '' ? undefined : scalar(value, at);
   };
   return mapping(
     {
-      host_ip: given('address'),
-      published: given('published'),
-      target: given('target'),
-      protocol: given('protocol'),
+      host_ip: group('address'),
+      published: group('published'),
+      target: group('target'),
+      protocol: group('protocol'),
     },
     at,
   );

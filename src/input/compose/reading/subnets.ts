@@ -1,4 +1,4 @@
-/** IPv4 addresses as numbers, and the subnets that Docker makes networks of. */
+/** IPv4 address arithmetic and validation of network subnets. */
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { textOf } from './nodes.ts';
@@ -15,14 +15,14 @@ function sizeOf(subnet: string): number {
   return 2 ** (32 - Number(subnet.split('/')[1] ?? 32));
 }
 
-/** The first address of the subnet that `address` is in. */
-function firstOf(address: string, size: number): number {
+/** The network address, as a number, of the subnet with `size` addresses that contains `address`. */
+function networkAddressOf(address: string, size: number): number {
   return Math.floor(toNumber(address) / size) * size;
 }
 
 export function isInside(address: string, subnet: string): boolean {
   const size = sizeOf(subnet);
-  return firstOf(address, size) === firstOf(subnet.split('/')[0]!, size);
+  return networkAddressOf(address, size) === networkAddressOf(subnet.split('/')[0]!, size);
 }
 
 /** The first IPv4 entry under `ipam` of a network. */
@@ -32,19 +32,26 @@ export function ipamOf(network: YamlNode | undefined): YamlNode | undefined {
   );
 }
 
-/** Docker Engine 25 and later make no network of `192.168.32.0/16`: a subnet begins with its first address. */
+/**
+ * Reports a subnet with host bits set, such as `192.168.32.0/16`, which Docker Engine 25 and later reject.
+ */
 export function checkSubnet(name: string, model: YamlMapping, problems: Problems): void {
   const network = child(child(model, 'networks'), name);
   const node = child(ipamOf(network), 'subnet');
   const subnet = textOf(node);
   const match = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(subnet);
   if (match === null || Number(match[2]) > 32 || child(network, 'external') !== undefined) return;
-  const right = `${toAddress(firstOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
-  if (right === subnet) return;
-  const said = `invalid subnet ${subnet}: it should be ${right}`;
-  addError(problems, node!.at, `Docker starts nothing, as it refuses the network ${name}: '${said}'`, {
-    found: subnet,
-    expected: 'a subnet that begins with its first address, as Docker Engine 25 and later insist',
-    hint: `subnet: ${right}`,
-  });
+  const corrected = `${toAddress(networkAddressOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
+  if (corrected === subnet) return;
+  const dockerMessage = `invalid subnet ${subnet}: it should be ${corrected}`;
+  addError(
+    problems,
+    node!.at,
+    `Docker starts nothing, as it refuses the network ${name}: '${dockerMessage}'`,
+    {
+      found: subnet,
+      expected: 'a subnet that begins with its first address, as Docker Engine 25 and later insist',
+      hint: `subnet: ${corrected}`,
+    },
+  );
 }

@@ -2,7 +2,7 @@ import { suggestion } from '../../../util/parsing/nearest.ts';
 
 const NAMES_MAX = 200;
 
-/** As `suggestion`, for names of the user's, of which there may be thousands. */
+/** Like `suggestion`, but gives up on long lists, because a user's file may define thousands of names. */
 export function suggestName(name: string, names: Iterable<string>): string {
   const all = [...names];
   return all.length > NAMES_MAX ? '' : suggestion(name, all);

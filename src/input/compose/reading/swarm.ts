@@ -1,4 +1,4 @@
-/** The machines of a swarm that services ask for, as nobody writes down how many it has. */
+/** Reads swarm placement settings and infers the number of machines, which compose files do not state. */
 import {
   child,
   entriesOf,
@@ -8,10 +8,13 @@ import {
 } from '../../../util/parsing/yamlTree.ts';
 import { textOf } from './nodes.ts';
 
-/** With fewer there is no majority without one of them. */
+/** The smallest swarm that keeps a majority after losing one machine. */
 const MACHINES_MIN = 3;
 
-/** What a machine must be: `node.labels.role == data` → `node.labels.role`, `data`. */
+/**
+ * The equality constraints of a service as pairs: `node.labels.role == data` becomes `node.labels.role` and
+ * `data`.
+ */
 function constraintsOf(service: YamlNode): readonly (readonly [string, string])[] {
   const placement = child(child(service, 'deploy'), 'placement');
   return itemsOf(child(placement, 'constraints')).flatMap((item) => {
@@ -20,7 +23,10 @@ function constraintsOf(service: YamlNode): readonly (readonly [string, string])[
   });
 }
 
-/** The machines that a service asks for, in words; empty: any. Who asks for others is taken to be on others. */
+/**
+ * The placement constraints of a service as a canonical string; empty if it has none. Services with different
+ * strings are assumed to run on different machines.
+ */
 export function askedMachines(service: YamlNode): string {
   return constraintsOf(service)
     .map((each) => each.join('='))
@@ -28,7 +34,10 @@ export function askedMachines(service: YamlNode): string {
     .join(' ');
 }
 
-/** Whether the service is written for a swarm: Docker Compose alone has no use for these, and a swarm none for `container_name`. */
+/**
+ * Whether a service is written for a swarm: it has swarm-only `deploy` settings and no `container_name`,
+ * which a swarm ignores.
+ */
 export function isForSwarm(service: YamlNode): boolean {
   if (child(service, 'container_name') !== undefined) return false;
   const deploy = child(service, 'deploy');
@@ -36,37 +45,43 @@ export function isForSwarm(service: YamlNode): boolean {
   return textOf(child(deploy, 'mode')) === 'global' || keys.some((key) => child(deploy, key) !== undefined);
 }
 
-/** Whether no machine has two of its containers, so that they share no volume and no folder. */
+/**
+ * Whether each container of the service runs on a different machine, so that they share no volumes or
+ * folders.
+ */
 export function isSpread(service: YamlNode): boolean {
   const deploy = child(service, 'deploy');
-  const most = textOf(child(child(deploy, 'placement'), 'max_replicas_per_node'));
-  return textOf(child(deploy, 'mode')) === 'global' || most === '1';
+  const maxPerMachine = textOf(child(child(deploy, 'placement'), 'max_replicas_per_node'));
+  return textOf(child(deploy, 'mode')) === 'global' || maxPerMachine === '1';
 }
 
-/** `mode: global` on a machine that is named: there is one container. */
+/** Whether a constraint pins the service to one machine, so that `mode: global` yields a single container. */
 export function isOnNamedMachine(service: YamlMapping): boolean {
   return constraintsOf(service).some(([property]) => /^node\.(?:hostname|id)$/.test(property));
 }
 
-/** How many machines the containers of a service cannot do without. */
-function neededBy(service: YamlNode): number {
+/** The minimum number of machines for a service's replicas, given `max_replicas_per_node`. */
+function minMachinesFor(service: YamlNode): number {
   const deploy = child(service, 'deploy');
-  const most = Number(textOf(child(child(deploy, 'placement'), 'max_replicas_per_node')));
-  return most > 0 ? Math.ceil(Number(textOf(child(deploy, 'replicas')) || 1) / most) : 1;
+  const maxPerMachine = Number(textOf(child(child(deploy, 'placement'), 'max_replicas_per_node')));
+  return maxPerMachine > 0 ? Math.ceil(Number(textOf(child(deploy, 'replicas')) || 1) / maxPerMachine) : 1;
 }
 
-/** A machine has one value of each property, so services that ask for different ones are on different machines. */
+/**
+ * Estimates the number of swarm machines. A machine has one value per property, so services that require
+ * different values need different machines.
+ */
 export function swarmMachines(model: YamlMapping): number {
   const needed = new Map<string, Map<string, number>>();
   const services = entriesOf(child(model, 'services')).map(([, { value }]) => value);
   for (const service of services) {
     for (const [property, value] of constraintsOf(service)) {
       const values = needed.get(property) ?? new Map<string, number>();
-      needed.set(property, values.set(value, Math.max(values.get(value) ?? 0, neededBy(service))));
+      needed.set(property, values.set(value, Math.max(values.get(value) ?? 0, minMachinesFor(service))));
     }
   }
   const sums = [...needed.values()].map((values) =>
     [...values.values()].reduce((sum, each) => sum + each, 0),
   );
-  return Math.max(MACHINES_MIN, ...sums, ...services.map(neededBy));
+  return Math.max(MACHINES_MIN, ...sums, ...services.map(minMachinesFor));
 }

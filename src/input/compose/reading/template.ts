@@ -1,25 +1,28 @@
-/** Variables in a text as Compose replaces them: `$X`, `${X}`, `${X:-default}`, `${X:?error}`, `${X:+other}`, `$$`. */
+/**
+ * Substitutes variables in a string as Compose does: `$X`, `${X}`, `${X:-default}`, `${X:?error}`,
+ * `${X:+other}`, `$$`.
+ */
 
-/** What variables stand for. */
+/** Looks up variable values by name. */
 export interface Variables {
   readonly get: (name: string) => string | undefined;
 }
 
-/** What became of a text, and the variables in it that are not set; or why it is refused. */
+/** The substituted text with the variables that had no value, or the reason why substitution failed. */
 export type Replaced =
   | {
       readonly text: string;
       readonly unset: readonly string[];
-      /** Set, to nothing. */
+      /** Variables that are set to the empty string. */
       readonly empty: readonly string[];
     }
   | {
       readonly refusal: string;
-      /** The variable that has to be set; null: something else is wrong. */
+      /** The required variable that has no value. Null for any other error. */
       readonly missing: string | null;
     };
 
-class Refused extends Error {
+class SubstitutionError extends Error {
   readonly missing: string | null;
   constructor(message: string, missing: string | null = null) {
     super(message);
@@ -27,7 +30,7 @@ class Refused extends Error {
   }
 }
 
-interface Replacing {
+interface SubstitutionState {
   readonly variables: Variables;
   readonly unset: string[];
   readonly empty: string[];
@@ -38,7 +41,7 @@ const LENGTH_MAX = 1_048_576;
 const NAME = /\$([A-Za-z_][A-Za-z0-9_]*)/y;
 const EXPRESSION = /^([A-Za-z_][A-Za-z0-9_]*)(?:(:?[-?+])(.*))?$/;
 
-/** The index of the brace that closes the one before `start`; -1 if none does. */
+/** The index of the brace that closes the one before `start`, or -1 if there is none. */
 function closingBrace(text: string, start: number): number {
   let depth = 1;
   for (let i = start; i < text.length; i++) {
@@ -48,63 +51,63 @@ function closingBrace(text: string, start: number): number {
   return -1;
 }
 
-function variableText(name: string, { variables, unset, empty }: Replacing): string {
+function variableText(name: string, { variables, unset, empty }: SubstitutionState): string {
   const value = variables.get(name) ?? '';
-  const without = variables.get(name) === undefined ? unset : empty;
-  if (value === '' && !without.includes(name)) without.push(name);
+  const valueless = variables.get(name) === undefined ? unset : empty;
+  if (value === '' && !valueless.includes(name)) valueless.push(name);
   return value;
 }
 
-function evaluate(body: string, replacing: Replacing, depth: number): string {
+function evaluate(body: string, state: SubstitutionState, depth: number): string {
   const match = EXPRESSION.exec(body);
-  if (match === null) throw new Refused(`\${${body}} is no variable; write $$ for a dollar sign`);
+  if (match === null) throw new SubstitutionError(`\${${body}} is no variable; write $$ for a dollar sign`);
   const [, name, operator, rest = ''] = match as unknown as [string, string, string?, string?];
-  if (operator === undefined) return variableText(name, replacing);
-  const value = replacing.variables.get(name);
+  if (operator === undefined) return variableText(name, state);
+  const value = state.variables.get(name);
   const isSet = value !== undefined && !(operator.startsWith(':') && value === '');
-  if (operator.endsWith('+')) return isSet ? expand(rest, replacing, depth + 1) : '';
+  if (operator.endsWith('+')) return isSet ? expand(rest, state, depth + 1) : '';
   if (isSet) return value;
-  const other = expand(rest, replacing, depth + 1);
-  if (operator.endsWith('-')) return other;
-  const reason = other === '' ? '' : `: ${other}`;
-  throw new Refused(`Docker Compose starts nothing while ${name} has no value${reason}`, name);
+  const operand = expand(rest, state, depth + 1);
+  if (operator.endsWith('-')) return operand;
+  const reason = operand === '' ? '' : `: ${operand}`;
+  throw new SubstitutionError(`Docker Compose starts nothing while ${name} has no value${reason}`, name);
 }
 
-function expand(text: string, replacing: Replacing, depth: number): string {
-  if (depth > DEPTH_MAX) throw new Refused('the variables are nested too deep');
+function expand(text: string, state: SubstitutionState, depth: number): string {
+  if (depth > DEPTH_MAX) throw new SubstitutionError('the variables are nested too deep');
   let result = '';
-  let done = 0;
-  for (let i = text.indexOf('$'); i !== -1; i = text.indexOf('$', done)) {
-    result += text.slice(done, i);
+  let consumed = 0;
+  for (let i = text.indexOf('$'); i !== -1; i = text.indexOf('$', consumed)) {
+    result += text.slice(consumed, i);
     const next = text[i + 1];
     NAME.lastIndex = i;
     const name = NAME.exec(text)?.[1];
     if (next === '{') {
       const end = closingBrace(text, i + 2);
-      if (end === -1) throw new Refused('a brace is not closed; write $$ for a dollar sign');
-      result += evaluate(text.slice(i + 2, end), replacing, depth);
-      done = end + 1;
+      if (end === -1) throw new SubstitutionError('a brace is not closed; write $$ for a dollar sign');
+      result += evaluate(text.slice(i + 2, end), state, depth);
+      consumed = end + 1;
     } else if (name !== undefined) {
-      result += variableText(name, replacing);
-      done = i + 1 + name.length;
+      result += variableText(name, state);
+      consumed = i + 1 + name.length;
     } else {
       result += '$';
-      done = i + (next === '$' ? 2 : 1);
+      consumed = i + (next === '$' ? 2 : 1);
     }
-    if (result.length > LENGTH_MAX) throw new Refused('the text grows too large with its variables');
+    if (result.length > LENGTH_MAX)
+      throw new SubstitutionError('the text grows too large with its variables');
   }
-  return result + text.slice(done);
+  return result + text.slice(consumed);
 }
 
-/** Replaces the variables of a text. */
 export function replaceVariables(text: string, variables: Variables): Replaced {
   if (!text.includes('$')) return { text, unset: [], empty: [] };
-  const replacing: Replacing = { variables, unset: [], empty: [] };
+  const state: SubstitutionState = { variables, unset: [], empty: [] };
   try {
-    const { unset, empty } = replacing;
-    return { text: expand(text, replacing, 0), unset, empty };
+    const { unset, empty } = state;
+    return { text: expand(text, state, 0), unset, empty };
   } catch (error) {
-    if (error instanceof Refused) return { refusal: error.message, missing: error.missing };
+    if (error instanceof SubstitutionError) return { refusal: error.message, missing: error.missing };
     throw error;
   }
 }

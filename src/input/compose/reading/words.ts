@@ -1,19 +1,22 @@
-/** `command` and `entrypoint`. */
+/** Reads `command` and `entrypoint`, splitting strings into arguments as Compose does. */
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
 import type { Words } from '../project.ts';
 import type { Around } from './around.ts';
 import { isNull, textOf, type YamlScalar } from './nodes.ts';
 
-interface Splitting {
+interface SplitState {
   readonly words: string[];
-  /** Null: between two words. */
+  /** The argument being read. Null between arguments. */
   word: string | null;
-  /** What closes the part that is taken as it is; empty: none. */
+  /** The character that ends the current quoted section. Empty outside quotes. */
   closing: string;
 }
 
-/** What Compose makes of a command line: words, and the rest from the first `;`, `&`, `|`, `<` or `>` on, which it drops. */
+/**
+ * A split command line: its arguments, and the text from the first unquoted `;`, `&`, `|`, `<` or `>` on,
+ * which Compose drops.
+ */
 export interface Split {
   readonly words: readonly string[];
   readonly dropped: string;
@@ -21,63 +24,66 @@ export interface Split {
 
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 
-function addText(splitting: Splitting, text: string): void {
-  splitting.word = (splitting.word ?? '') + text;
+function addText(state: SplitState, text: string): void {
+  state.word = (state.word ?? '') + text;
 }
 
-function endWord(splitting: Splitting): void {
-  if (splitting.word !== null) splitting.words.push(splitting.word);
-  splitting.word = null;
+function endWord(state: SplitState): void {
+  if (state.word !== null) state.words.push(state.word);
+  state.word = null;
 }
 
-/** A letter inside of quotes, backquotes or `$(...)`; the latter two are kept for whoever runs them. */
-function readInside(splitting: Splitting, letter: string): void {
-  if (letter !== splitting.closing) addText(splitting, letter);
+/**
+ * Consumes a character inside quotes, backticks or `$(...)`. The delimiters of the last two are kept for a
+ * later shell.
+ */
+function readQuoted(state: SplitState, char: string): void {
+  if (char !== state.closing) addText(state, char);
   else {
-    addText(splitting, letter === ')' || letter === '`' ? letter : '');
-    splitting.closing = '';
+    addText(state, char === ')' || char === '`' ? char : '');
+    state.closing = '';
   }
 }
 
-/** False: Compose refuses it. */
-function readOutside(splitting: Splitting, letter: string): boolean {
-  if (/[ \t\r\n]/.test(letter)) endWord(splitting);
-  else if (letter === '"' || letter === "'" || letter === '`') {
-    splitting.closing = letter;
-    addText(splitting, letter === '`' ? letter : '');
-  } else if (letter === '(' && splitting.word?.endsWith('$')) {
-    splitting.closing = ')';
-    addText(splitting, letter);
-  } else if (letter === '(' || letter === ')') return false;
-  else addText(splitting, letter);
+/** Consumes an unquoted character. Returns false if Compose rejects it. */
+function readUnquoted(state: SplitState, char: string): boolean {
+  if (/[ \t\r\n]/.test(char)) endWord(state);
+  else if (char === '"' || char === "'" || char === '`') {
+    state.closing = char;
+    addText(state, char === '`' ? char : '');
+  } else if (char === '(' && state.word?.endsWith('$')) {
+    state.closing = ')';
+    addText(state, char);
+  } else if (char === '(' || char === ')') return false;
+  else addText(state, char);
   return true;
 }
 
-/** Splits a command line as Compose does, which runs no shell; null: it refuses it. */
+/** Splits a command line as Compose does, without a shell. Null if Compose rejects the line. */
 export function splitWords(text: string): Split | null {
-  const splitting: Splitting = { words: [], word: null, closing: '' };
+  const state: SplitState = { words: [], word: null, closing: '' };
   let i = 0;
   for (; i < text.length; i++) {
-    const letter = text[i]!;
-    if (letter === '\\' && splitting.closing !== "'") {
+    const char = text[i]!;
+    if (char === '\\' && state.closing !== "'") {
       const next = text[++i];
       if (next === undefined) return null;
-      addText(splitting, ESCAPED[next] ?? next);
-    } else if (splitting.closing !== '') readInside(splitting, letter);
-    else if (/[;&|<>]/.test(letter)) {
-      // `2>` is one sign.
-      if (letter === '>' && /^\d/.test(splitting.word ?? '')) splitting.word = null;
+      addText(state, ESCAPED[next] ?? next);
+    } else if (state.closing !== '') readQuoted(state, char);
+    else if (/[;&|<>]/.test(char)) {
+      // In `2>`, the digit belongs to the operator and is not an argument.
+      if (char === '>' && /^\d/.test(state.word ?? '')) state.word = null;
       break;
-    } else if (!readOutside(splitting, letter)) return null;
+    } else if (!readUnquoted(state, char)) return null;
   }
-  if (splitting.closing !== '') return null;
-  endWord(splitting);
-  return { words: splitting.words, dropped: text.slice(i) };
+  if (state.closing !== '') return null;
+  endWord(state);
+  return { words: state.words, dropped: text.slice(i) };
 }
 
-type Problematic = Pick<Around, 'problems' | 'own'>;
+type ProblemLists = Pick<Around, 'problems' | 'serviceProblems'>;
 
-function readLine(node: YamlScalar, { problems, own }: Problematic): Words {
+function readLine(node: YamlScalar, { problems, serviceProblems }: ProblemLists): Words {
   const split = splitWords(node.text);
   const folded = node.folded === true;
   if (split === null) {
@@ -88,18 +94,23 @@ function readLine(node: YamlScalar, { problems, own }: Problematic): Words {
     return { words: [], at: node.at, folded };
   }
   if (split.dropped !== '') {
-    addWarning(own, node.at, 'Docker Compose runs no shell here and drops the end of the command', {
-      found: split.dropped,
-      hint: `write it as a list: ["sh", "-c", "..."]`,
-    });
+    addWarning(
+      serviceProblems,
+      node.at,
+      'Docker Compose runs no shell here and drops the end of the command',
+      {
+        found: split.dropped,
+        hint: `write it as a list: ["sh", "-c", "..."]`,
+      },
+    );
   }
   return { words: split.words, at: node.at, folded };
 }
 
-/** Null: nothing is said, so the image decides. */
-export function readWords(node: YamlNode | undefined, around: Problematic): Words | null {
+/** Reads `command` or `entrypoint`. Null if it is not set, so that the image's default applies. */
+export function readWords(node: YamlNode | undefined, context: ProblemLists): Words | null {
   if (node === undefined || isNull(node) || node.kind === 'mapping') return null;
-  if (node.kind === 'scalar') return readLine(node, around);
+  if (node.kind === 'scalar') return readLine(node, context);
   const folded = node.items.some((item) => item.kind === 'scalar' && item.folded === true);
   return { words: node.items.map(textOf), at: node.at, folded };
 }
