@@ -32,7 +32,7 @@ export interface ComposeDeployment {
 /** A parsed project whose containers have not been emulated yet. */
 interface ParsedProject {
   readonly project: ComposeProject;
-  readonly said: SaidCommands;
+  readonly overrides: SaidCommands;
   readonly problems: Problems;
 }
 
@@ -46,12 +46,15 @@ function parseProject(
   if (base === null) throw inputError(problems);
   const project = { ...base, extension: withSettings(base.extension, set) };
   const services = [...project.services, ...project.inactive].map(({ name }) => name);
-  const said = readSaidCommands(project.extension, services, problems);
-  return { project, said, problems };
+  const overrides = readSaidCommands(project.extension, services, problems);
+  return { project, overrides, problems };
 }
 
-function emulateStartup({ project, said, problems }: ParsedProject, isThorough = false): ComposeDeployment {
-  return { project, nodes: readNodes(project, said, problems, isThorough) };
+function emulateStartup(
+  { project, overrides, problems }: ParsedProject,
+  isThorough = false,
+): ComposeDeployment {
+  return { project, nodes: readNodes(project, overrides, problems, isThorough) };
 }
 
 function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean {
