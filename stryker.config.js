@@ -1,13 +1,14 @@
 /**
- * Stryker on a sample of models/: of all its lines, the files in order of their paths, each 40th. Faults that span several lines are left
- * out with it. Each is run against the tests of models/ that reach it, and against a few properties. Another OFFSET takes another sample.
+ * Stryker configuration. Mutates a sample of models/: every 40th line, counted across the files in path
+ * order. This leaves out mutants that span several lines. Each mutant runs against the model tests that
+ * cover it, and against a few property runs. Change OFFSET for a different sample.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 
-const EVERY = 40;
+const SAMPLE_INTERVAL = 40;
 const OFFSET = 39;
 
-/** `file:line-line`, as Stryker wants it. */
+/** The sampled lines, in Stryker's `file:line-line` range format. */
 function sampledLines() {
   const files = readdirSync('models', { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
@@ -19,7 +20,7 @@ function sampledLines() {
       .split('\n')
       .map((_, index) => `${file}:${index + 1}-${index + 1}`),
   );
-  return lines.filter((_, index) => index % EVERY === OFFSET);
+  return lines.filter((_, index) => index % SAMPLE_INTERVAL === OFFSET);
 }
 
 export default {

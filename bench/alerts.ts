@@ -1,6 +1,6 @@
 /**
- * The processor time of `sentinelsim alerts`: 40 rules against every fault of a deployment with two masters, 20 runs of each.
- * Two cores take half of it. Writes JSON to stdout.
+ * Benchmarks the CPU time of `sentinelsim alerts`: 40 rules against every fault of a deployment with two
+ * masters, 20 runs per fault. On two cores the elapsed time is half the CPU time. Writes JSON to stdout.
  */
 import { faultPlays } from '../src/analysis/alerts/faultPlays.ts';
 import { faultsOf } from '../src/analysis/alerts/faults.ts';
@@ -14,7 +14,7 @@ tuneCollector();
 
 const RULES = 40;
 const RUNS = Number(process.argv[2] ?? 20);
-/** As for rules that wait for a minute. */
+/** Fault duration, as used for alert rules with a `for` of one minute. */
 const FAULT_SEC = 240;
 
 const { groups } = sortFiles(
@@ -22,25 +22,25 @@ const { groups } = sortFiles(
   [],
 ).book;
 const rules = groups.flatMap((group) => group.rules);
-const many = Array.from({ length: RULES }, (_, place) => {
-  const rule = rules[place % rules.length]!;
-  return { ...rule, name: `${rule.name}${place}` };
+const benchmarkRules = Array.from({ length: RULES }, (_, index) => {
+  const rule = rules[index % rules.length]!;
+  return { ...rule, name: `${rule.name}${index}` };
 });
 
 const prepared = prepare('test/deployments/two-masters');
 const { deployment } = prepared.scenario;
 const installation = usualInstallation(deployment);
 const faults = faultsOf(deployment, FAULT_SEC * 1_000_000);
-const plays = faultPlays(prepared, faults, installation, FAULT_SEC);
-const play = watching({
-  ...{ runs: plays, installation, seed: 1, looks: 1 },
-  groups: [{ name: 'many', everyMs: null, rules: many }],
+const faultRuns = faultPlays(prepared, faults, installation, FAULT_SEC);
+const runTask = watching({
+  ...{ runs: faultRuns, installation, seed: 1, looks: 1 },
+  groups: [{ name: 'many', everyMs: null, rules: benchmarkRules }],
 });
 
 const before = process.cpuUsage().user;
-for (let task = 0; task < RUNS * plays.length; task++) play(task);
+for (let task = 0; task < RUNS * faultRuns.length; task++) runTask(task);
 const userSec = (process.cpuUsage().user - before) / 1_000_000;
-const harmful = faults.filter(({ isHarmless }) => !isHarmless).length;
+const harmfulCount = faults.filter(({ isHarmless }) => !isHarmless).length;
 process.stdout.write(
-  `${JSON.stringify({ rules: RULES, faults: harmful, runs: RUNS * plays.length, userSec })}\n`,
+  `${JSON.stringify({ rules: RULES, faults: harmfulCount, runs: RUNS * faultRuns.length, userSec })}\n`,
 );

@@ -1,9 +1,12 @@
-/** What an answer costs in a fresh process: processor time, which a busy machine stretches less than the clock on the wall. */
+/**
+ * Measures the cold-start cost of `sentinelsim run` in CPU time, which a busy machine distorts less than
+ * wall-clock time.
+ */
 import { spawnSync } from 'node:child_process';
 
 const REPEATS = 7;
-/** Says at the end what the process took. */
-const METER = `data:text/javascript,${encodeURIComponent(`
+/** Preloaded module that writes the CPU time of the process, in ms, to file descriptor 3 on exit. */
+const CPU_METER = `data:text/javascript,${encodeURIComponent(`
   import { writeSync } from 'node:fs';
   process.on('exit', () => {
     const { user, system } = process.cpuUsage();
@@ -11,29 +14,32 @@ const METER = `data:text/javascript,${encodeURIComponent(`
   });
 `)}`;
 
-function processorMs(words: readonly string[]): number {
+function measureCpuMs(args: readonly string[]): number {
   const stdio = ['ignore', 'ignore', 'ignore', 'pipe'] as const;
-  const { output, status } = spawnSync(process.execPath, ['--import', METER, ...words], {
+  const { output, status } = spawnSync(process.execPath, ['--import', CPU_METER, ...args], {
     stdio: [...stdio],
     encoding: 'utf8',
   });
-  if (status !== 0) throw new Error(`node ${words.join(' ')} ended with ${status}: has dist/ been built?`);
+  if (status !== 0) throw new Error(`node ${args.join(' ')} ended with ${status}: has dist/ been built?`);
   return Number(output[3]);
 }
 
-/** The least of several, in turns with a process that does nothing. */
+/**
+ * Returns the minimum CPU time of several runs, measured in alternation with an empty Node process as the
+ * baseline.
+ */
 export function coldStart(target: string) {
-  const answers: number[] = [];
-  const empty: number[] = [];
+  const runTimesMs: number[] = [];
+  const emptyTimesMs: number[] = [];
   for (let repeat = 0; repeat < REPEATS; repeat++) {
-    empty.push(processorMs(['--eval', '0']));
-    answers.push(processorMs(['dist/cli.js', 'run', target]));
+    emptyTimesMs.push(measureCpuMs(['--eval', '0']));
+    runTimesMs.push(measureCpuMs(['dist/cli.js', 'run', target]));
   }
-  const answerMs = Math.min(...answers);
-  const emptyMs = Math.min(...empty);
+  const runMs = Math.min(...runTimesMs);
+  const emptyMs = Math.min(...emptyTimesMs);
   return {
-    processorMs: Math.round(answerMs),
+    processorMs: Math.round(runMs),
     emptyProcessMs: Math.round(emptyMs),
-    ratioToEmptyProcess: Number((answerMs / emptyMs).toFixed(2)),
+    ratioToEmptyProcess: Number((runMs / emptyMs).toFixed(2)),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * How fast the lab's page is, in Chromium: `npx tsx bench/lab.ts [repeats]`. Writes JSON. Processor time is what the threads of the page
- * took, which a busy machine stretches less than the clock on the wall; of several loads the least counts.
+ * Benchmarks the lab page in Chromium and writes JSON: `npx tsx bench/lab.ts [repeats]`. Measures the CPU
+ * time of the page's threads, which a busy machine distorts less than wall-clock time. Load times are the
+ * minimum of several loads.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,32 +17,32 @@ import { removeTemporaryFolders, temporaryFolder } from '../test/support/tempora
 
 const LOADS = Number(process.argv[2] ?? 5);
 const SEEKS = 60;
-const PLAYING_MS = 4000;
-const PACES = ['Auto', '0.01×', '0.1×', '1×', '10×'];
+const PLAYBACK_MS = 4000;
+const PLAYBACK_SPEEDS = ['Auto', '0.01×', '0.1×', '1×', '10×'];
 const VIEWPORT = { width: 1280, height: 800 };
 
-/** What the first picture needs. */
+/** Files needed for the first render. */
 const PAGE_FILES = ['index.html', 'start.js'];
 
 const rounded = (value: number) => Number(value.toFixed(1));
-const least = (values: readonly number[]) => rounded(Math.min(...values));
-const partOf = (values: readonly number[], part: number) =>
-  rounded([...values].sort((a, b) => a - b)[Math.floor(part * (values.length - 1))]!);
+const roundedMin = (values: readonly number[]) => rounded(Math.min(...values));
+const quantile = (values: readonly number[], fraction: number) =>
+  rounded([...values].sort((a, b) => a - b)[Math.floor(fraction * (values.length - 1))]!);
 
 const launch = () => chromium.launch({ executablePath: chromiumPath!, args: ['--no-sandbox'] });
 
-/** The page notes when the first frame with a node in it has been made. */
-const WATCH = `
+/** Init script that records when the first frame containing a node has been rendered. */
+const FIRST_RENDER_SCRIPT = `
   new MutationObserver((_, observer) => {
     if (document.querySelector('.node') === null) return;
     observer.disconnect();
     requestAnimationFrame(() => setTimeout(() => { globalThis.firstPictureAt = performance.now(); }));
   }).observe(document, { childList: true, subtree: true });`;
 
-async function opened(browser: Browser, address: string): Promise<Page> {
+async function openPage(browser: Browser, url: string): Promise<Page> {
   const page = await browser.newPage({ viewport: VIEWPORT });
-  await page.addInitScript(WATCH);
-  await page.goto(address);
+  await page.addInitScript(FIRST_RENDER_SCRIPT);
+  await page.goto(url);
   await page.waitForFunction('globalThis.firstPictureAt !== undefined', null, { timeout: 120_000 });
   return page;
 }
@@ -51,20 +52,20 @@ interface ProcessInfo {
   readonly cpuTime: number;
 }
 
-/** In ms, of all threads of all pages. */
-async function rendererMs(session: CDPSession): Promise<number> {
+/** Total CPU time of all renderer processes, in ms. */
+async function rendererCpuMs(session: CDPSession): Promise<number> {
   const { processInfo } = (await session.send('SystemInfo.getProcessInfo')) as {
     processInfo: readonly ProcessInfo[];
   };
   return processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? cpuTime * 1000 : 0), 0);
 }
 
-/** A browser of its own for each: nothing is compiled yet. */
-async function coldLoad(address: string) {
+/** Loads the page in a new browser, so that no compiled code is cached. */
+async function measureColdLoad(url: string) {
   const browser = await launch();
   const session = await browser.newBrowserCDPSession();
-  const page = await opened(browser, address);
-  const processorMs = await rendererMs(session);
+  const page = await openPage(browser, url);
+  const processorMs = await rendererCpuMs(session);
   const wallMs = (await page.evaluate('globalThis.firstPictureAt')) as number;
   await browser.close();
   return { processorMs, wallMs };
@@ -79,10 +80,10 @@ interface TraceEvent {
   readonly args: { readonly name?: string };
 }
 
-/** What each task of the page's main thread took of the processor, in ms, while something was done. */
-async function tasksOf(browser: Browser, page: Page, deed: () => Promise<void>): Promise<number[]> {
+/** CPU time, in ms, of each task on the page's main thread while `action` runs. */
+async function traceTaskTimes(browser: Browser, page: Page, action: () => Promise<void>): Promise<number[]> {
   await browser.startTracing(page, { categories: ['toplevel', '__metadata'] });
-  await deed();
+  await action();
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
     traceEvents: readonly TraceEvent[];
   };
@@ -96,15 +97,15 @@ async function tasksOf(browser: Browser, page: Page, deed: () => Promise<void>):
     .map(({ tdur }) => tdur! / 1000);
 }
 
-async function framesAt(browser: Browser, page: Page, pace: string) {
+async function measurePlayback(browser: Browser, page: Page, pace: string) {
   await page.keyboard.press('Home');
   await page.click(`.choice button:text-is("${pace}")`);
   let frames = 0;
-  const tasks = await tasksOf(browser, page, async () => {
+  const tasks = await traceTaskTimes(browser, page, async () => {
     await page.click('[aria-label=Play]');
     frames = (await page.evaluate(`new Promise((resolve) => {
       let frames = 0;
-      const until = performance.now() + ${PLAYING_MS};
+      const until = performance.now() + ${PLAYBACK_MS};
       const count = (at) => { frames++; if (at < until) requestAnimationFrame(count); else resolve(frames); };
       requestAnimationFrame(count);
     })`)) as number;
@@ -118,52 +119,52 @@ async function framesAt(browser: Browser, page: Page, pace: string) {
   };
 }
 
-/** Going to any instant, by the pointer, until the next frame has been made. */
-async function seeks(browser: Browser, page: Page) {
+/** Measures seeking by a click on the timeline, up to the next rendered frame. */
+async function measureSeeks(browser: Browser, page: Page) {
   await page.keyboard.press('0');
   const { x, y, width } = (await page.locator('.lanes').boundingBox())!;
-  const works: number[] = [];
+  const cpuTimesMs: number[] = [];
   for (let seek = 0; seek < SEEKS; seek++) {
-    const place = x + 145 + ((seek * 0.618) % 1) * (width - 160);
-    const tasks = await tasksOf(browser, page, async () => {
-      await page.mouse.click(place, y + 40);
+    const clickX = x + 145 + ((seek * 0.618) % 1) * (width - 160);
+    const tasks = await traceTaskTimes(browser, page, async () => {
+      await page.mouse.click(clickX, y + 40);
       await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
     });
-    works.push(tasks.reduce((sum, each) => sum + each, 0));
+    cpuTimesMs.push(tasks.reduce((sum, each) => sum + each, 0));
   }
-  return { medianMs: partOf(works, 0.5), longestMs: partOf(works, 1) };
+  return { medianMs: quantile(cpuTimesMs, 0.5), longestMs: quantile(cpuTimesMs, 1) };
 }
 
 if (chromiumPath === null) throw new Error('there is no Chromium: CHROMIUM=/path/to/it');
 const folder = temporaryFolder();
 await buildLab(folder);
-const address = pathToFileURL(join(folder, 'index.html')).href;
+const url = pathToFileURL(join(folder, 'index.html')).href;
 const files = PAGE_FILES.map((name) => readFileSync(join(folder, name)));
-const bytes = (compressed: (file: Buffer) => Buffer) =>
-  files.reduce((sum, file) => sum + compressed(file).length, 0);
+const compressedSize = (compress: (file: Buffer) => Buffer) =>
+  files.reduce((sum, file) => sum + compress(file).length, 0);
 
 const loads: { readonly processorMs: number; readonly wallMs: number }[] = [];
-for (let load = 0; load < LOADS; load++) loads.push(await coldLoad(address));
+for (let load = 0; load < LOADS; load++) loads.push(await measureColdLoad(url));
 
 writeFileSync(join(folder, 'start.js'), exhibitScript(ownExhibit(prepare('bench/lab.yaml'), 1)));
 const browser = await launch();
-const page = await opened(browser, address);
+const page = await openPage(browser, url);
 await page.waitForSelector('.beats li');
 const playing = [];
-for (const pace of PACES) playing.push(await framesAt(browser, page, pace));
-const instants = await seeks(browser, page);
+for (const pace of PLAYBACK_SPEEDS) playing.push(await measurePlayback(browser, page, pace));
+const instants = await measureSeeks(browser, page);
 const version = browser.version();
 await browser.close();
 removeTemporaryFolders();
 
 const result = {
   bytes: {
-    gzip: bytes((file) => gzipSync(file, { level: 9 })),
-    brotli: bytes((file) => brotliCompressSync(file)),
+    gzip: compressedSize((file) => gzipSync(file, { level: 9 })),
+    brotli: compressedSize((file) => brotliCompressSync(file)),
   },
   firstPicture: {
-    processorMs: least(loads.map(({ processorMs }) => processorMs)),
-    wallMs: least(loads.map(({ wallMs }) => wallMs)),
+    processorMs: roundedMin(loads.map(({ processorMs }) => processorMs)),
+    wallMs: roundedMin(loads.map(({ wallMs }) => wallMs)),
   },
   playing,
   instants,

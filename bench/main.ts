@@ -1,7 +1,8 @@
 /**
- * The speed of a run, as a ratio measured in one go: a minute of the example deployment with one failover against a bare
- * event queue that handles as many events, the whole failover test beside it, and what its account costs in a fresh process. Writes JSON to stdout, or to the file
- * named as the first argument.
+ * Main benchmark. Times one minute of the example deployment with one failover, and reports its ratio to a
+ * bare event queue that handles the same number of events in the same process. Also times the full failover
+ * test, and the cold start of `sentinelsim run`. Writes JSON to stdout, or to the file given as the first
+ * argument.
  */
 import { writeFileSync } from 'node:fs';
 import { createQueue, dequeue, enqueue } from '../src/engine/eventQueue.ts';
@@ -13,9 +14,9 @@ import { coldStart } from './cold.ts';
 tuneCollector();
 
 const REPEATS = 200;
-const WARM_UP = 1500;
+const WARM_UP_RUNS = 1500;
 const MEMORY_RUNS = 10_000;
-const PENDING = 10;
+const PENDING_EVENTS = 10;
 
 interface Timing {
   readonly medianMs: number;
@@ -24,7 +25,7 @@ interface Timing {
 }
 
 function time(run: (repeat: number) => void): Timing {
-  for (let i = 0; i < WARM_UP; i++) run(i);
+  for (let i = 0; i < WARM_UP_RUNS; i++) run(i);
   const durations: number[] = [];
   for (let i = 0; i < REPEATS; i++) {
     const start = performance.now();
@@ -36,10 +37,10 @@ function time(run: (repeat: number) => void): Timing {
   return { medianMs: at(0.5), p10Ms: at(0.1), p90Ms: at(0.9) };
 }
 
-/** Queue and dispatch alone: each event queues its successor. */
-function bareQueue(events: number): number {
+/** Baseline with only enqueueing and dequeueing: each event schedules its successor. */
+function runBareQueue(events: number): number {
   const queue = createQueue();
-  for (let i = 0; i < PENDING; i++) enqueue(queue, i * 37, 1, 'deliver', i, 0, null, null);
+  for (let i = 0; i < PENDING_EVENTS; i++) enqueue(queue, i * 37, 1, 'deliver', i, 0, null, null);
   let sum = 0;
   for (let i = 0; i < events; i++) {
     const event = dequeue(queue);
@@ -61,7 +62,7 @@ function bareQueue(events: number): number {
 const prepared = prepare('bench/sixty-seconds.yaml');
 const sample = simulate(prepared, 1);
 const run = time((repeat) => simulate(prepared, 1 + (repeat % 50)));
-const queue = time(() => bareQueue(sample.handledEvents));
+const queue = time(() => runBareQueue(sample.handledEvents));
 const failoverTest = prepare('examples/redis-ha');
 const testSample = simulate(failoverTest, 1);
 const test = time((repeat) => simulate(failoverTest, 1 + (repeat % 50)));
@@ -76,7 +77,7 @@ const before = heapMb();
 for (let i = 0; i < memoryRuns; i++) simulate(prepared, i);
 const after = heapMb();
 
-const perEvent = (timing: Timing, events: number) => Math.round((timing.medianMs * 1e6) / events);
+const nsPerEvent = (timing: Timing, events: number) => Math.round((timing.medianMs * 1e6) / events);
 
 const result = {
   benchmark: 'the example deployment: 60 s of cluster time in all, one failover, a write every 100 ms',
@@ -86,7 +87,7 @@ const result = {
   events: sample.handledEvents,
   run,
   timesRealTime: Math.round(sample.simulatedMs / run.medianMs),
-  nanosecondsAnEvent: perEvent(run, sample.handledEvents),
+  nanosecondsAnEvent: nsPerEvent(run, sample.handledEvents),
   bareQueue: queue,
   ratioToBareQueue: Number((run.medianMs / queue.medianMs).toFixed(2)),
   failoverTest: {
@@ -94,7 +95,7 @@ const result = {
     events: testSample.handledEvents,
     run: test,
     timesRealTime: Math.round(testSample.simulatedMs / test.medianMs),
-    nanosecondsAnEvent: perEvent(test, testSample.handledEvents),
+    nanosecondsAnEvent: nsPerEvent(test, testSample.handledEvents),
   },
   coldStart: coldStart('examples/redis-ha'),
   ...(memoryRuns > 0

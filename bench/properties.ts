@@ -1,6 +1,7 @@
 /**
- * The speed of checked runs: the example deployment under random faults, 60 s of cluster time in all, with every property
- * that holds, against the same runs without checkers, batch by batch in turn. Writes JSON to stdout.
+ * Benchmarks the overhead of property checking. Runs the example deployment under random faults for 60 s of
+ * simulated time in total, in alternating batches: with every property that is expected to hold, and without
+ * checkers. Writes JSON to stdout.
  */
 import fc from 'fast-check';
 import { catalogue, judgeRun, runOf } from '../properties/index.ts';
@@ -13,38 +14,38 @@ tuneCollector();
 
 const RUNS = 256;
 const BATCHES = 9;
-const WARM_UP = 8;
-const SETTLED_MS = 30_000;
+const WARM_UP_BATCHES = 8;
+const SCENARIO_MS = 30_000;
 
 const { deployment } = prepare('examples/redis-ha').scenario;
-const runs = fc.sample(runOf(deployment, { durationMs: SETTLED_MS }), { numRuns: RUNS, seed: 1 });
-const laws = catalogue.filter(({ holds }) => holds);
+const runs = fc.sample(runOf(deployment, { durationMs: SCENARIO_MS }), { numRuns: RUNS, seed: 1 });
+const properties = catalogue.filter(({ holds }) => holds);
 
 let simulatedMs = 0;
-function play({ prepared, seed }: (typeof runs)[number]): Simulation {
-  const played = new Simulation(prepared, seed);
-  played.runTo();
-  return played;
+function simulateUnchecked({ prepared, seed }: (typeof runs)[number]): Simulation {
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo();
+  return simulation;
 }
 
-for (const run of runs) simulatedMs += play(run).cluster.world.nowUs / 1000;
+for (const run of runs) simulatedMs += simulateUnchecked(run).cluster.world.nowUs / 1000;
 
-/** Processor milliseconds a run. */
-function batch(each: (run: (typeof runs)[number]) => void): number {
+/** Returns the mean CPU time per run, in ms. */
+function timeBatch(execute: (run: (typeof runs)[number]) => void): number {
   const before = process.cpuUsage();
-  for (const run of runs) each(run);
+  for (const run of runs) execute(run);
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000 / RUNS;
 }
 
-const checked: number[] = [];
-const bare: number[] = [];
-for (let turn = 0; turn < WARM_UP + BATCHES; turn++) {
-  const withLaws = batch(({ prepared, seed }) => judgeRun(prepared, seed, laws));
-  const without = batch(play);
-  if (turn < WARM_UP) continue;
-  checked.push(withLaws);
-  bare.push(without);
+const checkedMs: number[] = [];
+const uncheckedMs: number[] = [];
+for (let batch = 0; batch < WARM_UP_BATCHES + BATCHES; batch++) {
+  const withCheckersMs = timeBatch(({ prepared, seed }) => judgeRun(prepared, seed, properties));
+  const withoutCheckersMs = timeBatch(simulateUnchecked);
+  if (batch < WARM_UP_BATCHES) continue;
+  checkedMs.push(withCheckersMs);
+  uncheckedMs.push(withoutCheckersMs);
 }
 
 const round = (value: number) => Number(value.toFixed(3));
@@ -55,9 +56,9 @@ const result = {
   runs: RUNS,
   batches: BATCHES,
   simulatedSeconds: Math.round(simulatedMs / RUNS / 1000),
-  checked: { medianMs: round(median(checked)), leastMs: round(Math.min(...checked)) },
-  unchecked: { medianMs: round(median(bare)), leastMs: round(Math.min(...bare)) },
-  runsASecondAndCore: Math.round(1000 / median(checked)),
-  ratioToUnchecked: round(median(checked.map((ms, turn) => ms / bare[turn]!))),
+  checked: { medianMs: round(median(checkedMs)), leastMs: round(Math.min(...checkedMs)) },
+  unchecked: { medianMs: round(median(uncheckedMs)), leastMs: round(Math.min(...uncheckedMs)) },
+  runsASecondAndCore: Math.round(1000 / median(checkedMs)),
+  ratioToUnchecked: round(median(checkedMs.map((ms, batch) => ms / uncheckedMs[batch]!))),
 };
 process.stdout.write(`${JSON.stringify(result, null, 2)}\n`);

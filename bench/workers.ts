@@ -1,7 +1,8 @@
 /**
- * What a second process buys: the same studies with --workers 1 and 2. Writes JSON. `npx tsx bench/workers.ts [runs of a variant...]`; it
- * wants the machine for itself. A machine's speed drifts by more than the difference that is asked for, so both calls take turns, and
- * each is stopped while the other plays.
+ * Measures the speed-up from a second worker process: runs the same study with --workers 1 and 2, and writes
+ * JSON. Usage: `npx tsx bench/workers.ts [runs per variant...]`, on an otherwise idle machine. Machine speed
+ * drifts by more than the difference being measured, so the two commands alternate, each paused while the
+ * other runs.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,51 +13,61 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const RUNS = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [500];
 const VARY = ['down-after-milliseconds=1s,2s,3s,5s,10s,20s', 'failover-timeout=10s,30s,60s,180s'];
-/** Of two workers; one has twice as long, so that both come as far in a turn. */
-const TURN_MS = 500;
+/**
+ * Time slice of the two-worker command. The one-worker command gets twice as long, so both make similar
+ * progress per slice.
+ */
+const TIME_SLICE_MS = 500;
 
-/** Not those that were asked for: a study plays whole rounds, and always the first. */
-function runsIn(out: string): number {
+/**
+ * Counts the runs actually executed. This can differ from the number requested: a study runs whole rounds,
+ * and at least one.
+ */
+function countRuns(out: string): number {
   const lines = readFileSync(join(out, 'results.jsonl'), 'utf8').trim().split('\n');
   return lines.reduce((sum, line) => sum + (JSON.parse(line) as { outcomes: unknown[] }).outcomes.length, 0);
 }
 
-/** A call that goes on for a turn whenever it is told to. `--shard 1/1` plays all runs, whatever the results are. */
-function callOf(runs: number, workers: number) {
+/**
+ * Starts `explore` paused; each call of `turn` resumes it for one time slice. `--shard 1/1` executes all
+ * runs, whatever the results.
+ */
+function startPausedStudy(runs: number, workers: number) {
   const out = mkdtempSync(join(tmpdir(), 'sentinelsim-'));
   const vary = VARY.flatMap((text) => ['--vary', text]);
-  const extent = ['--runs', String(runs), '--shard', '1/1', '--workers', String(workers), '--out', out];
-  const words = ['dist/cli.js', 'explore', 'examples/redis-ha', ...vary, ...extent, '--quiet'];
-  // A group of its own, which its workers are stopped with.
-  const child = spawn(process.execPath, words, { stdio: 'ignore', detached: true });
+  const runOptions = ['--runs', String(runs), '--shard', '1/1', '--workers', String(workers), '--out', out];
+  const args = ['dist/cli.js', 'explore', 'examples/redis-ha', ...vary, ...runOptions, '--quiet'];
+  // Detached into its own process group, so that its workers are paused with it.
+  const child = spawn(process.execPath, args, { stdio: 'ignore', detached: true });
   const signal = (name: NodeJS.Signals) => child.exitCode === null && process.kill(-child.pid!, name);
   signal('SIGSTOP');
-  const ended = once(child, 'exit').then(([status]) => {
-    if (status === 0) call.runs = runsIn(out);
+  const exited = once(child, 'exit').then(([status]) => {
+    if (status === 0) study.runs = countRuns(out);
     rmSync(out, { recursive: true });
-    if (status !== 0) throw new Error(`node ${words.join(' ')} ended with ${status}: has dist/ been built?`);
+    if (status !== 0) throw new Error(`node ${args.join(' ')} ended with ${status}: has dist/ been built?`);
   });
-  const call = {
+  const study = {
     runs: 0,
     seconds: 0,
     isDone: () => child.exitCode !== null,
     async turn(): Promise<void> {
       const startedAt = performance.now();
       signal('SIGCONT');
-      await Promise.race([ended, sleep((2 * TURN_MS) / workers)]);
+      await Promise.race([exited, sleep((2 * TIME_SLICE_MS) / workers)]);
       signal('SIGSTOP');
-      call.seconds += (performance.now() - startedAt) / 1000;
+      study.seconds += (performance.now() - startedAt) / 1000;
     },
   };
-  return call;
+  return study;
 }
 
 const rounded = (value: number) => Number(value.toFixed(2));
 
 const results = [];
 for (const runs of RUNS) {
-  const [one, two] = [callOf(runs, 1), callOf(runs, 2)];
-  while (!one.isDone() || !two.isDone()) for (const call of [one, two]) if (!call.isDone()) await call.turn();
+  const [one, two] = [startPausedStudy(runs, 1), startPausedStudy(runs, 2)];
+  while (!one.isDone() || !two.isDone())
+    for (const study of [one, two]) if (!study.isDone()) await study.turn();
   results.push({
     runs: two.runs,
     oneSeconds: rounded(one.seconds),

@@ -1,4 +1,7 @@
-/** Where a law can be judged: a function of the scenario alone, decided before its run. */
+/**
+ * Preconditions under which a property can be checked, with their descriptions. Each depends only on the
+ * scenario, so it is decided before the run.
+ */
 import { greatest, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
 import type { Action, NetworkPlan, Scenario } from '../src/domain/scenario/scenario.ts';
 
@@ -12,10 +15,10 @@ export const ARENAS = {
 
 export type Precondition = keyof typeof ARENAS;
 
-const BY_AN_OPERATOR: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
-const DEATHS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
+const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
+const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
 
-function losesNothing({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
+function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
 }
 
@@ -23,32 +26,38 @@ export function canWrite(nodes: readonly (RedisNode | SentinelNode)[]): boolean 
   return nodes.every(({ configFile }) => configFile === 'writable');
 }
 
-/** TILT, the limits of roles, time-outs of links, and three attempts with everything that may wait. */
+/**
+ * True if the scenario continues long enough after its last action to cover TILT, the delays before roles are
+ * corrected, link timeouts and three failover attempts with all their waits.
+ */
 function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
-  const ends = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
+  const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
   const neededMs =
     90_000 + 2 * greatest(deployment, 'downAfterMs') + 10 * greatest(deployment, 'failoverTimeoutMs');
-  return timeline.length > 0 && durationUs - Math.max(...ends) >= 1000 * neededMs;
+  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * neededMs;
 }
 
-/** When the run leaves the arena, in microseconds after time zero. */
-export function leftAtUs(arena: Precondition, scenario: Scenario): number {
+/**
+ * Time at which the precondition stops holding, in microseconds after time zero. 0 if it never holds,
+ * infinity if it holds throughout.
+ */
+export function leftAtUs(precondition: Precondition, scenario: Scenario): number {
   const { timeline, network, deployment } = scenario;
-  const until = (isOutside: (verb: Action) => boolean) =>
-    timeline.find(({ verb }) => isOutside(verb))?.atUs ?? Number.POSITIVE_INFINITY;
-  switch (arena) {
+  const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
+    timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
+  switch (precondition) {
     case 'always':
       return Number.POSITIVE_INFINITY;
     case 'unattended':
-      return canWrite(deployment.sentinels) ? until((verb) => BY_AN_OPERATOR.has(verb.do)) : 0;
+      return canWrite(deployment.sentinels) ? firstActionUs((verb) => OPERATOR_ACTIONS.has(verb.do)) : 0;
     case 'calm':
-      return losesNothing(network) ? until((verb) => !DEATHS.has(verb.do)) : 0;
+      return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
     case 'healed':
       return hasTimeToConverge(scenario) ? Number.POSITIVE_INFINITY : 0;
   }
 }
 
-/** True when a run is unattended to its end. */
+/** True if the `unattended` precondition holds for the whole run. */
 export function isUnattended(scenario: Scenario): boolean {
   return leftAtUs('unattended', scenario) === Number.POSITIVE_INFINITY;
 }

@@ -1,4 +1,4 @@
-/** Every property, in the order of the protocol. */
+/** All protocol properties, ordered by protocol phase. */
 import { convergence, convergenceAlways } from './convergence.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './determinism.ts';
 import {

@@ -1,4 +1,4 @@
-/** One simulation, and a verdict of every property on it. */
+/** Runs one simulation with property checkers attached and collects their verdicts. */
 
 import type { EventName } from '../models/events.ts';
 import type { RunDocument } from '../src/domain/document/runDocument.ts';
@@ -11,7 +11,7 @@ import { beginInsideArena } from './insideArena.ts';
 import { Interference } from './interference.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
 
-const PROBE_EVERY_US = 1_000_000;
+const PROBE_INTERVAL_US = 1_000_000;
 
 export interface Judgement {
   readonly property: Property;
@@ -22,54 +22,59 @@ export interface JudgedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvent
   readonly judgements: readonly Judgement[];
 }
 
-/** The document is made when it is first read. */
+/** Verdicts together with the run result. `document` is built on first access. */
 export interface CheckedRun extends RunResult, JudgedRun {}
 
-/** Stands between the run and its checkers, to test them: it may pass on what it likes. */
+/**
+ * Intercepts events on their way from the simulation to the checkers, so that tests can drop, alter or add
+ * events.
+ */
 export type Between = (
-  announcement: SimulationEvent,
+  simEvent: SimulationEvent,
   context: CheckContext,
-  hear: (heard: SimulationEvent) => void,
+  dispatch: (forwarded: SimulationEvent) => void,
 ) => void;
 
-/** A checker of each property on a play that has not gone on yet. */
+/** Attaches one checker per property to a simulation that has not advanced yet. */
 export class Inspection {
   readonly context: CheckContext;
   readonly #properties: readonly Property[];
   readonly #checkers: readonly Checker[];
   readonly #listeners = new Map<EventName, Checker[]>();
 
-  constructor(play: Simulation, properties: readonly Property[], between: Between | null = null) {
-    const { prepared, seed, cluster, zeroUs, bus } = play;
+  constructor(simulation: Simulation, properties: readonly Property[], interceptor: Between | null = null) {
+    const { prepared, seed, cluster, zeroUs, bus } = simulation;
     const interference = new Interference(cluster.world);
-    const lookAt = (atUs: number, look: () => void) => play.at(atUs - zeroUs, look);
+    const lookAt = (atUs: number, callback: () => void) => simulation.at(atUs - zeroUs, callback);
     const context = { prepared, seed, cluster, zeroUs, interference, lookAt };
     this.context = context;
     this.#properties = properties;
-    this.#checkers = properties.map((property) => this.#begin(property));
-    const hear = (announcement: SimulationEvent) => this.hear(announcement);
-    const listen =
-      between === null ? hear : (announcement: SimulationEvent) => between(announcement, context, hear);
-    if (properties.length > 0) bus.on('announce', listen);
-    this.#followActions(play);
-    this.#probe(play);
+    this.#checkers = properties.map((property) => this.#createChecker(property));
+    const dispatch = (simEvent: SimulationEvent) => this.hear(simEvent);
+    const listener =
+      interceptor === null
+        ? dispatch
+        : (simEvent: SimulationEvent) => interceptor(simEvent, context, dispatch);
+    if (properties.length > 0) bus.on('announce', listener);
+    this.#subscribeToActions(simulation);
+    this.#scheduleProbes(simulation);
   }
 
-  /** Passes an announcement on to those that want to hear it. */
-  hear(announcement: SimulationEvent): void {
-    const checkers = this.#listeners.get(announcement.event);
+  /** Passes an event to the checkers that subscribe to it. */
+  hear(simEvent: SimulationEvent): void {
+    const checkers = this.#listeners.get(simEvent.event);
     if (checkers === undefined) return;
-    for (const checker of checkers) checker.announced(announcement);
+    for (const checker of checkers) checker.announced(simEvent);
   }
 
   judge(run: RunDocument): Judgement[] {
-    return this.#properties.map((property, place) => ({
+    return this.#properties.map((property, index) => ({
       property,
-      verdict: this.#checkers[place]!.end(run),
+      verdict: this.#checkers[index]!.end(run),
     }));
   }
 
-  #begin(property: Property): Checker {
+  #createChecker(property: Property): Checker {
     const checker = beginInsideArena(property, this.context);
     for (const event of property.hears) {
       const checkers = this.#listeners.get(event);
@@ -79,59 +84,62 @@ export class Inspection {
     return checker;
   }
 
-  #followActions({ bus, cluster }: Simulation): void {
+  #subscribeToActions({ bus, cluster }: Simulation): void {
     const { interference } = this.context;
-    const acted = this.#checkers.filter((checker) => checker.acted !== undefined);
+    const actionCheckers = this.#checkers.filter((checker) => checker.acted !== undefined);
     bus.on('acted', () => {
       interference.look();
-      for (const checker of acted) checker.acted!(cluster.world.nowUs);
+      for (const checker of actionCheckers) checker.acted!(cluster.world.nowUs);
     });
   }
 
-  #probe(play: Simulation): void {
-    const { world } = play.cluster;
-    const probed = this.#checkers.filter((checker) => checker.probed !== undefined);
-    if (probed.length === 0) return;
+  #scheduleProbes(simulation: Simulation): void {
+    const { world } = simulation.cluster;
+    const probeCheckers = this.#checkers.filter((checker) => checker.probed !== undefined);
+    if (probeCheckers.length === 0) return;
     let us = 0;
-    const next = () => {
-      if (us < play.endUs) play.at(us, probe);
-      us += PROBE_EVERY_US;
+    const scheduleNext = () => {
+      if (us < simulation.endUs) simulation.at(us, probe);
+      us += PROBE_INTERVAL_US;
     };
     const probe = () => {
-      for (const checker of probed) checker.probed!(world.nowUs);
-      next();
+      for (const checker of probeCheckers) checker.probed!(world.nowUs);
+      scheduleNext();
     };
-    next();
+    scheduleNext();
   }
 }
 
-/** Plays the run as `simulate` does, with a checker of each property on it. */
+/** Runs the scenario as `simulate` does, and checks each property against the run. */
 export function checkRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): CheckedRun {
   const experiment = new Experiment(prepared, seed);
-  const play = experiment.simulation;
-  const judged = judgePlay(experiment, properties);
+  const simulation = experiment.simulation;
+  const evaluated = evaluateExperiment(experiment, properties);
   let document: RunDocument | null = null;
   return {
-    ...judged,
+    ...evaluated,
     get document() {
-      document ??= play.document();
+      document ??= simulation.document();
       return document;
     },
     get tests() {
-      return play.test?.verdicts(this.document) ?? [];
+      return simulation.test?.verdicts(this.document) ?? [];
     },
   };
 }
 
-/** As {@link checkRun}, for searches: nothing is left of the run but its judgements. */
+/**
+ * Like {@link checkRun}, but returns only the verdicts and run counters, with no run result. Used by
+ * searches.
+ */
 export function judgeRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): JudgedRun {
-  return judgePlay(new Experiment(prepared, seed), properties);
+  return evaluateExperiment(new Experiment(prepared, seed), properties);
 }
 
-function judgePlay(experiment: Experiment, properties: readonly Property[]): JudgedRun {
-  const inspection = new Inspection(experiment.simulation, properties);
-  const play = experiment.run();
-  const { world } = play.cluster;
-  const judgements = inspection.judge(play.said);
+function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): JudgedRun {
+  const checkerSet = new Inspection(experiment.simulation, properties);
+  const simulation = experiment.run();
+  const { world } = simulation.cluster;
+  const judgements = checkerSet.judge(simulation.said);
   return { judgements, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
 }

@@ -1,4 +1,4 @@
-/** What becomes of a cluster once everything is healed. */
+/** Convergence properties: the state that a cluster must reach once all faults are repaired. */
 import type { ClientState } from '../models/client/state.ts';
 import { isReplica } from '../models/redis/state.ts';
 import { type SentinelState, sentinelViews } from '../models/sentinel/index.ts';
@@ -11,71 +11,84 @@ import { masterNamed } from './courses.ts';
 import { entries, sentinels, servers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 
-/** The conditions of every path, as one text. */
-function conditionsOf({ cluster }: CheckContext): string {
+/** Latency, jitter and loss of every network path, as one comparable string. */
+function networkConditionsText({ cluster }: CheckContext): string {
   const { paths } = cluster.world.network;
   return paths.map((path) => `${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion}`).join();
 }
 
-/** SENTINEL REMOVE and SET may have left it with other masters, or other times. */
-function watchesAll({ sentinels: all }: Deployment, sentinel: string, state: SentinelState): boolean {
-  const own = all.find(({ name }) => name === sentinel)!.config.masters;
-  return own.every(({ name, downAfterMs, failoverTimeoutMs }) => {
+/**
+ * True if the Sentinel still monitors all its configured masters with their original timeouts. SENTINEL
+ * REMOVE and SET can change both.
+ */
+function monitorsAllMasters({ sentinels: all }: Deployment, sentinel: string, state: SentinelState): boolean {
+  const configured = all.find(({ name }) => name === sentinel)!.config.masters;
+  return configured.every(({ name, downAfterMs, failoverTimeoutMs }) => {
     const record = masterByName(state, name);
     return record?.downAfterMs === downAfterMs && record.failoverTimeoutMs === failoverTimeoutMs;
   });
 }
 
-/** True when nothing that the timeline did is left. */
-function isHealed(context: CheckContext, atFirst: string): boolean {
+/** True if every fault of the timeline has been undone. */
+function isHealed(context: CheckContext, initialConditions: string): boolean {
   const { cluster } = context;
   const { deployment } = cluster.scenario;
   const { network, machines, names } = cluster.world.state;
-  const everybody = deployment.redis.length + deployment.sentinels.length;
+  const nodeCount = deployment.redis.length + deployment.sentinels.length;
   return (
-    servers(cluster).length + sentinels(cluster).length === everybody &&
+    servers(cluster).length + sentinels(cluster).length === nodeCount &&
     network.paths.every(({ cuts }) => cuts === 0) &&
-    conditionsOf(context) === atFirst &&
+    networkConditionsText(context) === initialConditions &&
     network.isolation.every((number) => number === 0) &&
     machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
     sentinels(cluster).every(
-      ({ process, state }) => !state.tilt && watchesAll(deployment, process.name, state),
+      ({ process, state }) => !state.tilt && monitorsAllMasters(deployment, process.name, state),
     )
   );
 }
 
-/** What is wrong in the end with the servers of one group, and with the Sentinels that watch them. */
-function faultsOf({ cluster }: CheckContext): string[] {
+/**
+ * Lists the problems in the final state: broken replication links, groups without exactly one master, and
+ * Sentinels with a wrong view.
+ */
+function findFinalProblems({ cluster }: CheckContext): string[] {
   const groups = groupOf(cluster);
-  const faults: string[] = [];
+  const problems: string[] = [];
   const masters = new Map<string, string[]>();
   for (const { process, state } of servers(cluster)) {
     const group = groups.get(process.name)!;
     if (!masters.has(group)) masters.set(group, []);
     if (!isReplica(state)) masters.get(group)!.push(process.name);
-    else if (state.link.phase !== 'connected') faults.push(`${process.name} has no link to its master`);
+    else if (state.link.phase !== 'connected') problems.push(`${process.name} has no link to its master`);
   }
   for (const [group, names] of masters) {
-    if (names.length !== 1) faults.push(`${names.length} masters where ${group} began: ${names.join(', ')}`);
+    if (names.length !== 1)
+      problems.push(`${names.length} masters where ${group} began: ${names.join(', ')}`);
   }
   for (const { process, state } of sentinels(cluster)) {
     for (const view of sentinelViews(state)) {
       const { ip, host, port } = view.address;
-      const named = nodeAt(cluster, { host: ip, port }, process.name) ?? host;
-      if (!(masters.get(groups.get(named) ?? '') ?? []).includes(named)) {
-        faults.push(`${process.name} names ${named} as ${view.name}`);
+      const reportedMaster = nodeAt(cluster, { host: ip, port }, process.name) ?? host;
+      if (!(masters.get(groups.get(reportedMaster) ?? '') ?? []).includes(reportedMaster)) {
+        problems.push(`${process.name} names ${reportedMaster} as ${view.name}`);
       }
-      if (view.flags.includes('s_down')) faults.push(`${process.name} holds ${named} for down`);
+      if (view.flags.includes('s_down')) problems.push(`${process.name} holds ${reportedMaster} for down`);
     }
   }
-  return faults;
+  return problems;
 }
 
-/** A client that can find the master writes at least this often; an acknowledgement may be refused now and then (R-MINREP-10). */
-const FLOWS_US = 10_000_000;
+/**
+ * A client that can find the master gets a write acknowledged at least this often. Single writes may still be
+ * refused (R-MINREP-10).
+ */
+const MAX_WRITE_GAP_US = 10_000_000;
 
-/** True when a master refuses writes for want of replicas that its group does not have, or for a lag that flaps. */
-function refusesForGood({ cluster }: CheckContext): boolean {
+/**
+ * True if a master requires more replicas than its group has, or has a `min-replicas-max-lag` so low that it
+ * flaps between accepting and refusing writes.
+ */
+function refusesWritesPermanently({ cluster }: CheckContext): boolean {
   const groups = groupOf(cluster);
   return servers(cluster).some(({ process, state }) => {
     const group = groups.get(process.name);
@@ -85,55 +98,64 @@ function refusesForGood({ cluster }: CheckContext): boolean {
   });
 }
 
-/** Clients that ask the Sentinels, give up on silence, and have had no acknowledgement for long. */
-function stalledClients(context: CheckContext): string[] {
+/**
+ * Describes each client that uses Sentinel discovery and a timeout but has had no recent write acknowledged.
+ */
+function describeStalledClients(context: CheckContext): string[] {
   const { cluster } = context;
   const { state: world } = cluster.world;
-  if (refusesForGood(context)) return [];
+  if (refusesWritesPermanently(context)) return [];
   return cluster.scenario.clients.flatMap(({ name, discover, timeoutUs, writeUs }) => {
     const process = cluster.processByName.get(name);
     if (process === undefined || discover === null || timeoutUs === null || writeUs === null) return [];
     const { ackedAtUs } = world.processes[process]!.state as ClientState;
     const last = ackedAtUs.at(-1) ?? Number.NEGATIVE_INFINITY;
-    return world.nowUs - last > FLOWS_US + 2 * writeUs ? [`${name} has no write acknowledged`] : [];
+    return world.nowUs - last > MAX_WRITE_GAP_US + 2 * writeUs ? [`${name} has no write acknowledged`] : [];
   });
 }
 
-/** A configuration epoch that names two masters: no Sentinel gives up its own (S-HELLO-10). */
-function isSplit({ cluster }: CheckContext): boolean {
-  const named = new Map<string, string>();
+/**
+ * True if Sentinels report different masters for the same configuration epoch. None of them then gives way
+ * (S-HELLO-10).
+ */
+function hasSplitEpoch({ cluster }: CheckContext): boolean {
+  const ipByEpoch = new Map<string, string>();
   return sentinels(cluster).some(({ state }) =>
     entries(state, state.masterIds).some(({ name, configEpoch, address }) => {
       const key = `${name} ${configEpoch}`;
-      const other = named.get(key) ?? address.ip;
-      named.set(key, other);
+      const other = ipByEpoch.get(key) ?? address.ip;
+      ipByEpoch.set(key, other);
       return other !== address.ip;
     }),
   );
 }
 
-/** `allowSplit`: a second failover may have overtaken the first at its leader. */
-function checker(context: CheckContext, allowSplit: boolean): Checker {
-  const atFirst = conditionsOf(context);
+/**
+ * `allowSplit` tolerates two masters in one configuration epoch after several elections, because a second
+ * failover may have overtaken the first on its leader.
+ */
+function convergenceChecker(context: CheckContext, allowSplit: boolean): Checker {
+  const initialConditions = networkConditionsText(context);
   const elections = new Map<string, number>();
   return {
-    announced(announcement) {
-      const name = masterNamed(announcement);
+    announced(simEvent) {
+      const name = masterNamed(simEvent);
       elections.set(name, (elections.get(name) ?? 0) + 1);
     },
     end() {
       const findings = new Findings();
-      if (!isHealed(context, atFirst)) return findings.verdict();
+      if (!isHealed(context, initialConditions)) return findings.verdict();
       findings.witness();
-      const faults = [...faultsOf(context), ...stalledClients(context)];
+      const problems = [...findFinalProblems(context), ...describeStalledClients(context)];
       const mayBeSplit = allowSplit && Math.max(0, ...elections.values()) > 1;
-      if (faults.length > 0 && !(mayBeSplit && isSplit(context))) findings.violate(faults.join('; '));
+      if (problems.length > 0 && !(mayBeSplit && hasSplitEpoch(context)))
+        findings.violate(problems.join('; '));
       return findings.verdict();
     },
   };
 }
 
-const COMMON = {
+const SHARED_FIELDS = {
   arena: 'healed',
   parameters: ['down-after-milliseconds', 'failover-timeout', 'min-replicas-to-write'],
   formula: '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action',
@@ -141,16 +163,16 @@ const COMMON = {
   hears: ['+elected-leader'],
 } as const;
 
-const WRITES_FLOW =
+const WRITES_FLOW_ASSUMPTION =
   'writes flow to clients that ask the Sentinels and give up on silence: one is acknowledged in the last 10 s, unless min-replicas-to-write asks for more replicas than there are or min-replicas-max-lag is 1 (R-MINREP-10)';
 
 export const convergence: Property = {
-  ...COMMON,
+  ...SHARED_FIELDS,
   name: 'convergence',
   statement:
     'When everything is healed there is, in time, one master in each group, named by every Sentinel, with all others linked, and writes flow.',
   assumptions: [
-    WRITES_FLOW,
+    WRITES_FLOW_ASSUMPTION,
     'the run is unattended to its end; a server that cannot write its file may come back as a replica of its own replica',
     'a second failover may overtake the first at its leader, and leave two masters under one configuration epoch (S-HELLO-10, S-SWITCH-2, S-ELECT-7)',
   ],
@@ -158,18 +180,18 @@ export const convergence: Property = {
   holds: true,
   begin(context) {
     const { scenario } = context.cluster;
-    const isJudged = isUnattended(scenario) && canWrite(scenario.deployment.redis);
-    return isJudged ? checker(context, true) : UNJUDGED;
+    const isApplicable = isUnattended(scenario) && canWrite(scenario.deployment.redis);
+    return isApplicable ? convergenceChecker(context, true) : UNJUDGED;
   },
 };
 
 export const convergenceAlways: Property = {
-  ...COMMON,
+  ...SHARED_FIELDS,
   name: 'convergence-always',
   statement: 'The same, whatever was done before: by operators, with full disks, or by a second failover.',
-  assumptions: [WRITES_FLOW],
+  assumptions: [WRITES_FLOW_ASSUMPTION],
   rules: ['S-FORCE-4', 'S-SWITCH-8', 'S-HELLO-10'],
   holds: false,
   counterexample: 'convergence-always',
-  begin: (context) => checker(context, false),
+  begin: (context) => convergenceChecker(context, false),
 };

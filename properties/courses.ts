@@ -1,4 +1,4 @@
-/** Obligations with a time limit: what begins with one event has to be kept by another in time. */
+/** Checks deadlines of the form "after event A, event B must follow within a time limit". */
 import type { EventName } from '../models/events.ts';
 import { parseInstance, parseSwitch } from '../src/domain/document/payload.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
@@ -6,79 +6,85 @@ import { isAlive, isOwnVote, lifeOfSpeaker, type Speaker, speakerOf } from './lo
 import { type CheckContext, type Checker, Findings } from './property.ts';
 import { TICK_US } from './ticks.ts';
 
-/** Of one Sentinel and master. */
+/** A deadline, tracked separately for each Sentinel and master. */
 export interface Course {
   readonly begins: EventName;
-  /** What keeps it. */
+  /** Events that meet the deadline. */
   readonly kept: readonly EventName[];
-  /** What makes it void. */
+  /** Events that cancel the deadline. */
   readonly voids: readonly EventName[];
-  /** In microseconds, without the tick; null: there is no limit. */
-  limitUs(speaker: Speaker, context: CheckContext, begins: SimulationEvent): number | null;
-  /** Void when anything is done meanwhile, or another one begins. */
+  /** Time limit in microseconds, excluding the tick tolerance. Null if no limit applies. */
+  limitUs(emitter: Speaker, context: CheckContext, begins: SimulationEvent): number | null;
+  /**
+   * If set, the deadline is also cancelled by any timeline action, or when another deadline of this kind
+   * starts.
+   */
   readonly isBrief?: true;
 }
 
-/** Which master an event is about; empty for those of the whole Sentinel. */
+/** Name of the master that an event refers to. Empty for events about the Sentinel as a whole. */
 export function masterNamed({ event, message }: SimulationEvent): string {
   return event === '+switch-master' ? parseSwitch(message).master : parseInstance(message).master;
 }
 
-/** Events that a checker of these courses has to hear. */
-export function heardBy(courses: readonly Course[]): EventName[] {
-  return [...new Set(courses.flatMap(({ begins, kept, voids }) => [begins, ...kept, ...voids]))];
+/** The events that a checker of these deadlines must subscribe to. */
+export function heardBy(deadlines: readonly Course[]): EventName[] {
+  return [...new Set(deadlines.flatMap(({ begins, kept, voids }) => [begins, ...kept, ...voids]))];
 }
 
-/** A checker that all of these courses are kept in time. */
-export function courseChecker(context: CheckContext, courses: readonly Course[]): Checker {
+/** Creates a checker that verifies that all the given deadlines are met. */
+export function courseChecker(context: CheckContext, deadlines: readonly Course[]): Checker {
   const { cluster, interference, lookAt } = context;
   const findings = new Findings();
-  // S-TILT-1: what waited for a stopped process is read before its next tick notices.
-  const isLeftAlone = (process: number, sinceUs: number) =>
+  // S-TILT-1: a resumed process reads its queued input before its next tick notices the pause, so look back
+  // one extra tick.
+  const isUndisturbed = (process: number, sinceUs: number) =>
     interference.isFreeSince(process, sinceUs - TICK_US);
-  /** Since when, in microseconds, and for how long. */
-  const open = courses.map(() => new Map<string, { readonly sinceUs: number; readonly limitUs: number }>());
-  const begin = (announcement: SimulationEvent, key: string, index: number) => {
-    const { process, node, atUs } = announcement;
-    const speaker = speakerOf(cluster, announcement);
-    const ownUs = speaker === null ? null : courses[index]!.limitUs(speaker, context, announcement);
-    if (ownUs === null) return;
-    const limitUs = ownUs + TICK_US;
-    const begun = { sinceUs: atUs, limitUs };
-    const life = lifeOfSpeaker(cluster, announcement);
-    open[index]!.set(key, begun);
+  /** Pending deadlines of each kind, keyed by Sentinel incarnation and master. */
+  const pending = deadlines.map(
+    () => new Map<string, { readonly sinceUs: number; readonly limitUs: number }>(),
+  );
+  const start = (simEvent: SimulationEvent, key: string, index: number) => {
+    const { process, node, atUs } = simEvent;
+    const emitter = speakerOf(cluster, simEvent);
+    const baseLimitUs = emitter === null ? null : deadlines[index]!.limitUs(emitter, context, simEvent);
+    if (baseLimitUs === null) return;
+    const limitUs = baseLimitUs + TICK_US;
+    const started = { sinceUs: atUs, limitUs };
+    const incarnationId = lifeOfSpeaker(cluster, simEvent);
+    pending[index]!.set(key, started);
     lookAt(atUs + limitUs + 1, () => {
-      if (open[index]!.get(key) !== begun || !isAlive(cluster, process, life)) return;
-      if (!isLeftAlone(process, atUs)) return;
-      findings.within(limitUs + 1, limitUs, `${node} waits for ${courses[index]!.kept[0]}`);
+      if (pending[index]!.get(key) !== started || !isAlive(cluster, process, incarnationId)) return;
+      if (!isUndisturbed(process, atUs)) return;
+      findings.within(limitUs + 1, limitUs, `${node} waits for ${deadlines[index]!.kept[0]}`);
     });
   };
-  const forget = (beginning: string) => {
-    for (const each of open) for (const key of each.keys()) if (key.startsWith(beginning)) each.delete(key);
+  const cancelByPrefix = (prefix: string) => {
+    for (const each of pending) for (const key of each.keys()) if (key.startsWith(prefix)) each.delete(key);
   };
   return {
-    announced(announcement) {
-      const { event, process, node, atUs } = announcement;
-      const life = lifeOfSpeaker(cluster, announcement);
+    announced(simEvent) {
+      const { event, process, node, atUs } = simEvent;
+      const incarnationId = lifeOfSpeaker(cluster, simEvent);
       if (event === '+vote-for-leader') {
-        // S-VOTE-4: a vote for another moves the start time.
-        if (!isOwnVote(cluster, announcement)) forget(`${life} `);
+        // S-VOTE-4: voting for another Sentinel moves the failover start time.
+        if (!isOwnVote(cluster, simEvent)) cancelByPrefix(`${incarnationId} `);
         return;
       }
-      const key = `${life} ${masterNamed(announcement)}`;
-      courses.forEach(({ begins, kept, voids, isBrief = false }, index) => {
-        const begun = open[index]!.get(key);
-        if (kept.includes(event) || voids.includes(event)) open[index]!.delete(key);
-        if (begun !== undefined && kept.includes(event) && isLeftAlone(process, begun.sinceUs))
-          findings.within(atUs - begun.sinceUs, begun.limitUs, `${node} until ${event}`);
+      const key = `${incarnationId} ${masterNamed(simEvent)}`;
+      deadlines.forEach(({ begins, kept, voids, isBrief = false }, index) => {
+        const started = pending[index]!.get(key);
+        if (kept.includes(event) || voids.includes(event)) pending[index]!.delete(key);
+        if (started !== undefined && kept.includes(event) && isUndisturbed(process, started.sinceUs))
+          findings.within(atUs - started.sinceUs, started.limitUs, `${node} until ${event}`);
         if (event !== begins) return;
-        if (isBrief) open[index]!.clear();
-        begin(announcement, key, index);
+        if (isBrief) pending[index]!.clear();
+        start(simEvent, key, index);
       });
     },
     acted() {
-      courses.forEach(({ isBrief = false }, index) => {
-        if (isBrief) open[index]!.clear();
+      deadlines.forEach(({ isBrief = false }, index) => {
+        if (isBrief) pending[index]!.clear();
       });
     },
     end: () => findings.verdict(),

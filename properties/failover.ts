@@ -1,4 +1,7 @@
-/** Down states, the start of failovers, promotions and TILT (sections 1.3, 7, 10 and 11). */
+/**
+ * Safety properties of ODOWN (S-ODOWN-1), failover start (S-START-1), promotion (S-ROLE-4) and TILT
+ * (S-TILT-4).
+ */
 import type { EventName } from '../models/events.ts';
 import { MASTER_DOWN, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { parseInstance } from '../src/domain/document/payload.ts';
@@ -20,12 +23,12 @@ export const odownNeedsQuorum: Property = {
   begin({ cluster }) {
     const findings = new Findings();
     return {
-      announced(announcement) {
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
+      announced(simEvent) {
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
         findings.witness();
-        const { state, master, wallUs } = speaker;
-        const { node } = announcement;
+        const { state, master, wallUs } = emitter;
+        const { node } = simEvent;
         const limitUs = 5 * state.periods.askMs * 1000 + TICK_US;
         const reports = entries(state, master.sentinelIds).filter(({ flags }) => (flags & MASTER_DOWN) !== 0);
         for (const { name, lastMasterDownReplyUs } of reports)
@@ -51,21 +54,21 @@ export const noFailoverWithoutOdown: Property = {
   hears: ['+try-failover', '+odown', '-odown', '+switch-master'],
   begin({ cluster }) {
     const findings = new Findings();
-    const down = new Set<string>();
+    const odownKeys = new Set<string>();
     return {
-      announced(announcement) {
-        const { event, message, node } = announcement;
-        const words = message.split(' ');
-        const life = lifeOfSpeaker(cluster, announcement);
-        const named = event === '+switch-master' ? words[0]! : parseInstance(message).master;
-        const key = `${life} ${named}`;
-        if (event === '+odown') down.add(key);
-        else if (event !== '+try-failover') down.delete(key);
+      announced(simEvent) {
+        const { event, message, node } = simEvent;
+        const fields = message.split(' ');
+        const incarnationId = lifeOfSpeaker(cluster, simEvent);
+        const masterName = event === '+switch-master' ? fields[0]! : parseInstance(message).master;
+        const key = `${incarnationId} ${masterName}`;
+        if (event === '+odown') odownKeys.add(key);
+        else if (event !== '+try-failover') odownKeys.delete(key);
         else {
           findings.witness();
-          const speaker = speakerOf(cluster, announcement);
-          const isDown = speaker !== null && (speaker.master.flags & O_DOWN) !== 0 && down.has(key);
-          if (!isDown) findings.violate(`${node} starts a failover of ${named} without ODOWN`);
+          const emitter = speakerOf(cluster, simEvent);
+          const isDown = emitter !== null && (emitter.master.flags & O_DOWN) !== 0 && odownKeys.has(key);
+          if (!isDown) findings.violate(`${node} starts a failover of ${masterName} without ODOWN`);
         }
       },
       end: () => findings.verdict(),
@@ -87,35 +90,41 @@ export const onePromotionAConfigEpoch: Property = {
   hears: ['+promoted-slave', '+elected-leader'],
   begin({ cluster }) {
     const findings = new Findings();
-    const promoted = new Map<string, string>();
-    /** Attempts of a life that were elected in a later epoch than their own. */
-    const overtaken = new Set<string>();
+    const promotedByEpoch = new Map<string, string>();
+    /**
+     * Failover attempts, keyed by incarnation, master and epoch, that won their election in a later epoch
+     * than they started in.
+     */
+    const overtakenAttempts = new Set<string>();
     return {
-      announced(announcement) {
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const attempt = `${speaker.life} ${speaker.master.name} ${speaker.master.failoverEpoch}`;
-        if (announcement.event === '+elected-leader') {
-          if (speaker.state.currentEpoch !== speaker.master.failoverEpoch) overtaken.add(attempt);
+      announced(simEvent) {
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const attempt = `${emitter.life} ${emitter.master.name} ${emitter.master.failoverEpoch}`;
+        if (simEvent.event === '+elected-leader') {
+          if (emitter.state.currentEpoch !== emitter.master.failoverEpoch) overtakenAttempts.add(attempt);
           return;
         }
-        if (overtaken.has(attempt)) return;
+        if (overtakenAttempts.has(attempt)) return;
         findings.witness();
-        const [, , host, port] = announcement.message.split(' ');
-        const key = `${speaker.master.name} ${speaker.master.failoverEpoch}`;
-        const before = promoted.get(key) ?? `${host} ${port}`;
+        const [, , host, port] = simEvent.message.split(' ');
+        const key = `${emitter.master.name} ${emitter.master.failoverEpoch}`;
+        const before = promotedByEpoch.get(key) ?? `${host} ${port}`;
         if (before !== `${host} ${port}`) {
-          findings.violate(`epoch ${speaker.master.failoverEpoch} promotes ${before} and ${host} ${port}`);
+          findings.violate(`epoch ${emitter.master.failoverEpoch} promotes ${before} and ${host} ${port}`);
         }
-        promoted.set(key, before);
+        promotedByEpoch.set(key, before);
       },
       end: () => findings.verdict(),
     };
   },
 };
 
-/** What the acting half of a tick, and roles in INFO, lead to (S-TILT-4, S-ROLE-2). */
-const ACTS: readonly EventName[] = [
+/**
+ * Events that TILT suppresses: those from the acting half of a tick, and reactions to roles reported in INFO
+ * (S-TILT-4, S-ROLE-2).
+ */
+const SUPPRESSED_IN_TILT: readonly EventName[] = [
   '+sdown',
   '-sdown',
   '+odown',
@@ -147,19 +156,19 @@ export const noActionInTilt: Property = {
   witness: 'a Sentinel was in TILT',
   rules: ['S-TILT-3', 'S-TILT-4', 'S-TILT-5', 'S-ROLE-2'],
   holds: true,
-  hears: ['+tilt', '-tilt', '+try-failover', ...ACTS],
+  hears: ['+tilt', '-tilt', '+try-failover', ...SUPPRESSED_IN_TILT],
   begin({ cluster }) {
     const findings = new Findings();
-    const tilted = new Set<number>();
+    const inTilt = new Set<number>();
     return {
-      announced(announcement) {
-        const { event, node, message } = announcement;
-        const life = lifeOfSpeaker(cluster, announcement);
+      announced(simEvent) {
+        const { event, node, message } = simEvent;
+        const incarnationId = lifeOfSpeaker(cluster, simEvent);
         if (event === '+tilt') {
           findings.witness();
-          tilted.add(life);
-        } else if (event === '-tilt') tilted.delete(life);
-        else if (tilted.has(life)) findings.violate(`${node} in TILT: ${event} ${message}`);
+          inTilt.add(incarnationId);
+        } else if (event === '-tilt') inTilt.delete(incarnationId);
+        else if (inTilt.has(incarnationId)) findings.violate(`${node} in TILT: ${event} ${message}`);
       },
       end: () => findings.verdict(),
     };

@@ -1,46 +1,57 @@
-/** What a master does whose disk is full. */
+/** Property: a master with a full disk stops accepting writes. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
 import { servers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 
-function mayBeFull({ timeline }: Scenario): boolean {
+function hasFullDiskAction({ timeline }: Scenario): boolean {
   return timeline.some(({ verb }) => verb.do === 'disk' && verb.full);
 }
 
-/** Its last save failed (R-RDB-3), or its AOF could not be written (R-AOF-5). */
-function hasFailed({ config, persistence }: RedisState): boolean {
+/**
+ * True if writes must be refused because the last RDB save failed (R-RDB-3) or the AOF could not be written
+ * (R-AOF-5).
+ */
+function hasPersistenceError({ config, persistence }: RedisState): boolean {
   const { lastSaveOk, aof, aofWriteOk } = persistence;
   const wantsSaves = config.stopWritesOnBgsaveError && config.save.length > 0;
   return (wantsSaves && !lastSaveOk) || (aof !== 'off' && !aofWriteOk);
 }
 
 function diskChecker({ cluster }: CheckContext): Checker {
-  if (!mayBeFull(cluster.scenario)) return UNJUDGED;
+  if (!hasFullDiskAction(cluster.scenario)) return UNJUDGED;
   const findings = new Findings();
   const { machines } = cluster.world.state;
-  /** Keys of the masters that had failed at the last look, by a configuration that CONFIG SET replaces. */
-  let failed = new Map<RedisState['config'], number>();
+  /**
+   * Key count, at the previous probe, of each master with a persistence error. Keyed by the config object, so
+   * CONFIG SET, which replaces that object, resets the entry.
+   */
+  let previousKeyCounts = new Map<RedisState['config'], number>();
   return {
     announced() {},
     probed() {
-      const now = new Map<RedisState['config'], number>();
+      const keyCounts = new Map<RedisState['config'], number>();
       for (const { process, state } of servers(cluster)) {
         const { config, keyspace } = state;
-        if (config.replicaof !== null || machines[process.machine]!.diskWritable || !hasFailed(state))
+        if (
+          config.replicaof !== null ||
+          machines[process.machine]!.diskWritable ||
+          !hasPersistenceError(state)
+        )
           continue;
-        now.set(config, keyspace.map.size);
-        const before = failed.get(config);
+        keyCounts.set(config, keyspace.map.size);
+        const before = previousKeyCounts.get(config);
         if (before === undefined) continue;
         findings.witness();
-        const taken = keyspace.map.size - before;
-        if (taken > 0) findings.violate(`${process.name} took ${taken} writes with a full disk`);
+        const acceptedWrites = keyspace.map.size - before;
+        if (acceptedWrites > 0)
+          findings.violate(`${process.name} took ${acceptedWrites} writes with a full disk`);
       }
-      failed = now;
+      previousKeyCounts = keyCounts;
     },
-    // What is done may make room for a moment.
+    // A timeline action may free disk space between two probes.
     acted() {
-      failed.clear();
+      previousKeyCounts.clear();
     },
     end: () => findings.verdict(),
   };

@@ -1,88 +1,101 @@
-/** When a replica needs everything: only when its master cannot continue its history. */
+/** Property: a replica gets a full resync only when a partial resync is impossible. */
 import type { RedisDisk } from '../models/redis/spec.ts';
 import type { RedisState } from '../models/redis/state.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { servers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
-/** The history that a master began with, up to its last offset. */
-interface Former {
+/**
+ * The replication id that a master inherited at its promotion or restart, and the last offset under that id.
+ */
+interface PreviousHistory {
   readonly replId: string;
   readonly offset: number;
 }
 
-/** What is known of one server in its present life, from outside. */
-interface Known {
+/** The checker's own record of a server's replication state since its last start. */
+interface ReplicationRecord {
   isMaster: boolean;
-  /** Its id and offset name a place in a history: it was a master, was linked, or came back with them (R-RST-2). */
-  hasPlace: boolean;
-  former: Former | null;
+  /**
+   * True if its replication id and offset are valid for PSYNC: it was a master, was in sync with one, or
+   * restored them at startup (R-RST-2).
+   */
+  hasPosition: boolean;
+  former: PreviousHistory | null;
 }
 
-/** What it starts with (R-RST-2); with an AOF neither id nor offset (R-AOF-7). */
-function knownAtStart(isMaster: boolean, appendonly: boolean, { rdb }: RedisDisk): Known {
+/**
+ * Replication state after a start: restored from the RDB file (R-RST-2). With an AOF, neither id nor offset
+ * is restored (R-AOF-7).
+ */
+function recordAtStart(isMaster: boolean, appendonly: boolean, { rdb }: RedisDisk): ReplicationRecord {
   const repl = appendonly ? null : (rdb?.repl ?? null);
-  return { isMaster, hasPlace: isMaster || repl !== null, former: isMaster ? repl : null };
+  return { isMaster, hasPosition: isMaster || repl !== null, former: isMaster ? repl : null };
 }
 
-/** Why the master cannot go on where the replica stopped (R-PSYNC-1); null: it can. */
-function reason(replica: RedisState, master: RedisState, former: Former | null): string | null {
-  const isOwn = replica.replId === master.replId;
-  const isFormer = replica.replId === former?.replId && replica.offset <= former.offset;
-  if (!isOwn && !isFormer) return 'another history';
-  // R-BKLG-1, by the bytes that are held.
-  const held = master.backlog === null ? Number.NEGATIVE_INFINITY : master.backlog.histlen;
-  return replica.offset < master.offset - held ? 'not in the backlog' : null;
+/** The reason why a partial resync is impossible (R-PSYNC-1). Null if it is possible. */
+function fullResyncReason(
+  replica: RedisState,
+  master: RedisState,
+  former: PreviousHistory | null,
+): string | null {
+  const isCurrentHistory = replica.replId === master.replId;
+  const isPreviousHistory = replica.replId === former?.replId && replica.offset <= former.offset;
+  if (!isCurrentHistory && !isPreviousHistory) return 'another history';
+  // R-BKLG-1: only the bytes actually held in the backlog count.
+  const backlogBytes = master.backlog === null ? Number.NEGATIVE_INFINITY : master.backlog.histlen;
+  return replica.offset < master.offset - backlogBytes ? 'not in the backlog' : null;
 }
 
 function fullSyncChecker({ cluster }: CheckContext): Checker {
   const { processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
   const findings = new Findings();
-  const known: (Known | undefined)[] = [];
+  const records: (ReplicationRecord | undefined)[] = [];
   for (const { process, state } of servers(cluster)) {
     const isMaster = state.config.replicaof === null;
-    known[cluster.processByName.get(process.name)!] = { isMaster, hasPlace: isMaster, former: null };
+    records[cluster.processByName.get(process.name)!] = { isMaster, hasPosition: isMaster, former: null };
   }
-  const judge = ({ process, node }: SimulationEvent) => {
+  const checkFullResync = ({ process, node }: SimulationEvent) => {
     const replica = processes[process]!.state as RedisState;
     const { connection, syncSent } = replica.link;
     const end = connection === null ? null : processes[process]!.ends[connection];
-    const above = end?.peer.process ?? -1;
-    const master = (processes[above]?.state ?? null) as RedisState | null;
-    const its = known[above];
-    // SYNC asks for everything (R-RSM-5).
-    if (!known[process]?.hasPlace || syncSent || master === null || !its?.isMaster) return;
+    const masterIndex = end?.peer.process ?? -1;
+    const master = (processes[masterIndex]?.state ?? null) as RedisState | null;
+    const masterRecord = records[masterIndex];
+    // SYNC always requests a full resync (R-RSM-5).
+    if (!records[process]?.hasPosition || syncSent || master === null || !masterRecord?.isMaster) return;
     if (master.load !== null || master.backlog === null) return;
     findings.witness();
-    if (reason(replica, master, its.former) !== null) return;
+    if (fullResyncReason(replica, master, masterRecord.former) !== null) return;
     findings.violate(
-      `${node} at ${replica.replId} ${replica.offset} gets everything although ${processes[above]!.name} can continue`,
+      `${node} at ${replica.replId} ${replica.offset} gets everything although ${processes[masterIndex]!.name} can continue`,
     );
   };
   return {
-    announced(announcement) {
-      const { event, process, message } = announcement;
+    announced(simEvent) {
+      const { event, process, message } = simEvent;
       if (process >= redis.length) return;
       const { disk, state } = processes[process]!;
       if (event === 'ready') {
         const config = (disk as RedisDisk).config ?? redis[process]!.config;
-        known[process] = knownAtStart(config.replicaof === null, config.appendonly, disk as RedisDisk);
+        records[process] = recordAtStart(config.replicaof === null, config.appendonly, disk as RedisDisk);
         return;
       }
-      const own = known[process];
-      if (own === undefined) return;
-      if (event === 'full-resync-started') judge(announcement);
+      const record = records[process];
+      if (record === undefined) return;
+      if (event === 'full-resync-started') checkFullResync(simEvent);
       else if (event !== 'role-changed') {
-        own.hasPlace = true;
-        own.former = null;
+        record.hasPosition = true;
+        record.former = null;
       } else if (message === 'master') {
         const { replId2: replId, offset, backlog } = state as RedisState;
-        // R-BKLG-2: without a backlog it forgets them when its first replica comes.
+        // R-BKLG-2: a master without a backlog discards the previous id and offset when its first replica
+        // connects.
         const former = backlog === null ? null : { replId, offset };
-        known[process] = { isMaster: true, hasPlace: true, former };
+        records[process] = { isMaster: true, hasPosition: true, former };
       } else {
-        own.isMaster = false;
+        record.isMaster = false;
       }
     },
     end: () => findings.verdict(),

@@ -1,4 +1,7 @@
-/** What happens at once where Sentinels hear each other: the election of a lone candidate, and the news of a promotion. */
+/**
+ * Liveness properties for Sentinels that can reach each other: an uncontested candidate is elected promptly,
+ * and the others promptly learn of a promotion.
+ */
 import { FAILOVER_IN_PROGRESS } from '../models/sentinel/flags.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
@@ -9,22 +12,22 @@ import { entries, hears, processBehind, roundTripUs, type Speaker, speakerOf } f
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 import { A_TICK, TICK_US } from './ticks.ts';
 
-/** Another Sentinel that this one hears. */
-interface Heard {
+/** Another Sentinel that is reachable from the one that emitted the event. */
+interface ReachablePeer {
   readonly process: number;
   readonly state: SentinelState;
-  /** Of the same master. */
+  /** The peer's record of the same master. */
   readonly record: Instance;
-  /** Unanswered on the connection to it. */
+  /** Number of unanswered commands on the link to the peer. */
   readonly pendingCommands: number;
 }
 
-function heardBy(cluster: Cluster, speaker: Speaker): Heard[] {
-  const { master, state: own } = speaker;
+function reachablePeers(cluster: Cluster, emitter: Speaker): ReachablePeer[] {
+  const { master, state: own } = emitter;
   return entries(own, master.sentinelIds)
-    .filter((entry) => hears(cluster, speaker, entry))
+    .filter((entry) => hears(cluster, emitter, entry))
     .flatMap((entry) => {
-      const process = processBehind(cluster, entry, speaker.node);
+      const process = processBehind(cluster, entry, emitter.node);
       const state = cluster.world.state.processes[process]!.state as SentinelState;
       const record = masterByName(state, master.name);
       const { pendingCommands } = linkOf(own, entry);
@@ -33,13 +36,13 @@ function heardBy(cluster: Cluster, speaker: Speaker): Heard[] {
 }
 
 const ELECTION_TICKS = 2;
-/** Two that start so close together may each miss what the other asks for. */
-const ALONE_US = 1_000_000;
+/** Two attempts that start within this interval count as rivals: each may miss the other's vote request. */
+const RIVAL_WINDOW_US = 1_000_000;
 
 function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
   const findings = new Findings();
-  let lastTriedUs = Number.NEGATIVE_INFINITY;
-  /** The last attempt, while it is without a rival and without disturbance. */
+  let lastAttemptUs = Number.NEGATIVE_INFINITY;
+  /** The latest failover attempt, as long as it has no rival and is undisturbed. */
   let attempt: {
     process: number;
     epoch: number;
@@ -48,32 +51,32 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
     limitUs: number;
   } | null = null;
 
-  function tried(announcement: SimulationEvent): void {
-    const { process, atUs, node } = announcement;
-    const isAlone = atUs - lastTriedUs > ALONE_US;
-    lastTriedUs = atUs;
-    const speaker = speakerOf(cluster, announcement);
-    if (speaker === null || !isAlone) return;
-    const { master, state } = speaker;
+  function onAttempt(simEvent: SimulationEvent): void {
+    const { process, atUs, node } = simEvent;
+    const isUncontested = atUs - lastAttemptUs > RIVAL_WINDOW_US;
+    lastAttemptUs = atUs;
+    const emitter = speakerOf(cluster, simEvent);
+    if (emitter === null || !isUncontested) return;
+    const { master, state } = emitter;
     const { currentEpoch: epoch, myId: candidate } = state;
-    // S-VOTE-1: free to vote.
-    const voters = heardBy(cluster, speaker).filter(
+    // S-VOTE-1: peers that can still vote in this epoch.
+    const voters = reachablePeers(cluster, emitter).filter(
       ({ state: other, record }) =>
         record.leaderEpoch < epoch && other.currentEpoch <= epoch && record.address.ip === master.address.ip,
     );
-    const known = master.sentinelIds.length + 1;
-    if (voters.length + 1 < Math.max(master.quorum, Math.floor(known / 2) + 1)) return;
+    const sentinelCount = master.sentinelIds.length + 1;
+    if (voters.length + 1 < Math.max(master.quorum, Math.floor(sentinelCount / 2) + 1)) return;
     const tripUs = Math.max(0, ...voters.map((voter) => roundTripUs(cluster, process, voter.process)));
     const limitUs = ELECTION_TICKS * TICK_US + 2 * tripUs;
-    const begun = { process, epoch, candidate, sinceUs: atUs, limitUs };
-    attempt = begun;
+    const started = { process, epoch, candidate, sinceUs: atUs, limitUs };
+    attempt = started;
     lookAt(atUs + limitUs + 1, () => {
-      if (attempt === begun)
+      if (attempt === started)
         findings.within(limitUs + 1, limitUs, `${node}, with ${voters.length} free to vote`);
     });
   }
 
-  function isOver(
+  function endsAttempt(
     { event, message }: SimulationEvent,
     { epoch, candidate }: NonNullable<typeof attempt>,
   ): boolean {
@@ -82,12 +85,12 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
   }
 
   return {
-    announced(announcement) {
-      const { event, process, atUs, node } = announcement;
+    announced(simEvent) {
+      const { event, process, atUs, node } = simEvent;
       if (event === '+elected-leader' && attempt?.process === process)
         findings.within(atUs - attempt.sinceUs, attempt.limitUs, `${node} until it is elected`);
-      if (attempt !== null && isOver(announcement, attempt)) attempt = null;
-      if (event === '+try-failover') tried(announcement);
+      if (attempt !== null && endsAttempt(simEvent, attempt)) attempt = null;
+      if (event === '+try-failover') onAttempt(simEvent);
     },
     acted() {
       attempt = null;
@@ -120,7 +123,7 @@ export const loneCandidate: Property = {
   begin: candidateChecker,
 };
 
-const FOLLOWING_TICKS = 2;
+const PROPAGATION_TICKS = 2;
 
 export const switchFollowed: Property = {
   name: 'switch-followed',
@@ -131,27 +134,27 @@ export const switchFollowed: Property = {
     'nothing is done until the limit; no answer is outstanding on the connection of the leader, which would put off its hello (S-PERIOD-6), and who hears it has no failover of its own',
   ],
   parameters: [],
-  formula: `${FOLLOWING_TICKS} × ${A_TICK} + the round trip`,
+  formula: `${PROPAGATION_TICKS} × ${A_TICK} + the round trip`,
   witness: 'a Sentinel heard the leader after a promotion',
   rules: ['S-PERIOD-7', 'S-HELLO-2', 'S-HELLO-10', 'S-SWITCH-1'],
   holds: true,
   hears: ['+promoted-slave'],
   begin({ cluster, lookAt }) {
     const findings = new Findings();
-    let lastActedUs = Number.NEGATIVE_INFINITY;
+    let lastActionUs = Number.NEGATIVE_INFINITY;
     return {
-      announced(announcement) {
-        const { process, atUs, node } = announcement;
-        // Before its stamp, where the process waits for its disk (S-TIMER-3).
-        const saidUs = cluster.world.nowUs;
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const { name, failoverEpoch: epoch } = speaker.master;
-        for (const { process: other, state, record, pendingCommands } of heardBy(cluster, speaker)) {
+      announced(simEvent) {
+        const { process, atUs, node } = simEvent;
+        // Earlier than the event's timestamp if the process first waits for a disk write (S-TIMER-3).
+        const emittedUs = cluster.world.nowUs;
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const { name, failoverEpoch: epoch } = emitter.master;
+        for (const { process: other, state, record, pendingCommands } of reachablePeers(cluster, emitter)) {
           const isBusy = pendingCommands > 0 || (record.flags & FAILOVER_IN_PROGRESS) !== 0;
           if (isBusy || record.configEpoch >= epoch) continue;
-          lookAt(atUs + FOLLOWING_TICKS * TICK_US + roundTripUs(cluster, process, other), () => {
-            if (lastActedUs >= saidUs) return;
+          lookAt(atUs + PROPAGATION_TICKS * TICK_US + roundTripUs(cluster, process, other), () => {
+            if (lastActionUs >= emittedUs) return;
             findings.witness();
             if (masterByName(state, name)!.configEpoch >= epoch) return;
             findings.violate(
@@ -161,7 +164,7 @@ export const switchFollowed: Property = {
         }
       },
       acted(nowUs) {
-        lastActedUs = nowUs;
+        lastActionUs = nowUs;
       },
       end: () => findings.verdict(),
     };

@@ -1,30 +1,33 @@
-/** A replica whose link is up: where it is in the stream of its master. */
+/** Property: the replication id and offset of a connected replica are consistent with its master's. */
 import type { End } from '../models/network/connection.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { Process } from '../src/engine/worldState.ts';
 import { eachServer } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
-/** It has dealt with everything that reached it. */
+/** True if the process has handled all input that has reached it. */
 function isIdle({ busyUntilUs, inbox }: Process, nowUs: number): boolean {
   return busyUntilUs <= nowUs && inbox.length === 0;
 }
 
-/** Everything that the master has sent to this end has arrived, and it holds nothing back (R-FULL-9). */
-function hasAll({ peer }: End, { replicas }: RedisState, nowUs: number): boolean {
+/**
+ * True if everything the master sent on this connection has arrived, and the master is not holding data back
+ * (R-FULL-9).
+ */
+function isFullyDelivered({ peer }: End, { replicas }: RedisState, nowUs: number): boolean {
   if (peer.retransmission !== null || peer.lastArrivalUs >= nowUs) return false;
   const entry = replicas.find(({ connection }) => connection === peer.id);
   return entry?.phase === 'online' && !entry.heldUntilAck;
 }
 
-function stepChecker({ cluster }: CheckContext): Checker {
+function offsetChecker({ cluster }: CheckContext): Checker {
   const { processes } = cluster.world.state;
   const findings = new Findings();
-  const judge = (process: Process, state: RedisState, nowUs: number) => {
-    const last =
+  const checkServer = (process: Process, state: RedisState, nowUs: number) => {
+    const backlogEnd =
       state.backlog === null ? state.offset : state.backlog.firstOffset + state.backlog.histlen - 1;
-    if (last !== state.offset)
-      findings.violate(`${process.name} is at ${state.offset}, its backlog at ${last}`);
+    if (backlogEnd !== state.offset)
+      findings.violate(`${process.name} is at ${state.offset}, its backlog at ${backlogEnd}`);
     const { phase, connection } = state.link;
     if (phase !== 'connected' || state.load !== null) return;
     const { name } = process;
@@ -35,18 +38,18 @@ function stepChecker({ cluster }: CheckContext): Checker {
     }
     const master = processes[end.peer.process];
     if (!end.peer.open || master === undefined || master.state === null) return;
-    const above = master.state as RedisState;
-    if (state.replId !== above.replId) findings.violate(`${name} has another id than ${master.name}`);
-    const ahead = state.offset - above.offset;
-    if (ahead > 0) findings.violate(`${name} is ${ahead} bytes ahead of ${master.name}`);
-    if (!isIdle(process, nowUs) || !hasAll(end, above, nowUs)) return;
+    const masterState = master.state as RedisState;
+    if (state.replId !== masterState.replId) findings.violate(`${name} has another id than ${master.name}`);
+    const bytesAhead = state.offset - masterState.offset;
+    if (bytesAhead > 0) findings.violate(`${name} is ${bytesAhead} bytes ahead of ${master.name}`);
+    if (!isIdle(process, nowUs) || !isFullyDelivered(end, masterState, nowUs)) return;
     findings.witness();
-    if (ahead < 0) findings.violate(`${name} lacks ${-ahead} bytes that ${master.name} has sent`);
+    if (bytesAhead < 0) findings.violate(`${name} lacks ${-bytesAhead} bytes that ${master.name} has sent`);
   };
   return {
     announced() {},
     probed(nowUs) {
-      eachServer(cluster, (state, process) => judge(process, state, nowUs));
+      eachServer(cluster, (state, process) => checkServer(process, state, nowUs));
     },
     end: () => findings.verdict(),
   };
@@ -67,5 +70,5 @@ export const inStepWithItsMaster: Property = {
   rules: ['R-BKLG-1', 'R-OFF-3', 'R-FULL-4', 'R-FULL-8', 'R-FULL-9', 'R-RSM-5', 'R-CHAIN-1', 'R-PROMOTE-1'],
   holds: true,
   hears: [],
-  begin: stepChecker,
+  begin: offsetChecker,
 };

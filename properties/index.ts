@@ -1,4 +1,7 @@
-/** What a deployment survives, the laws of Sentinel, and arbitrary clusters and faults, for fast-check. */
+/**
+ * Entry point of `sentinelsim/properties`: fast-check properties for a deployment's requirements and for the
+ * Sentinel protocol, and arbitraries for clusters and faults.
+ */
 
 export { type DeploymentProperty, propertiesOf } from '../src/analysis/test/propertiesOf.ts';
 export {

@@ -1,27 +1,30 @@
-/** Keeps a checker to the part of a run that is in the arena of its law. */
+/** Restricts a checker to the part of a run in which its property's precondition holds. */
 import { leftAtUs } from './arena.ts';
 import { type CheckContext, type Checker, type Property, UNJUDGED } from './property.ts';
 
-/** The checker of a property, which hears and sees nothing from where the run leaves its arena. */
+/**
+ * Creates the property's checker. It receives no events, probes or callbacks once the precondition stops
+ * holding.
+ */
 export function beginInsideArena(property: Property, context: CheckContext): Checker {
   const { cluster, zeroUs, lookAt } = context;
-  const leftUs = zeroUs + leftAtUs(property.arena, cluster.scenario);
-  if (leftUs <= zeroUs) return UNJUDGED;
-  if (leftUs === Number.POSITIVE_INFINITY) return property.begin(context);
-  const isInside = () => cluster.world.nowUs < leftUs;
+  const endUs = zeroUs + leftAtUs(property.arena, cluster.scenario);
+  if (endUs <= zeroUs) return UNJUDGED;
+  if (endUs === Number.POSITIVE_INFINITY) return property.begin(context);
+  const preconditionHolds = () => cluster.world.nowUs < endUs;
   const checker = property.begin({
     ...context,
-    lookAt(atUs, look) {
-      if (atUs < leftUs) lookAt(atUs, look);
+    lookAt(atUs, callback) {
+      if (atUs < endUs) lookAt(atUs, callback);
     },
   });
   const { probed, acted } = checker;
   return {
-    announced(announcement) {
-      if (isInside()) checker.announced(announcement);
+    announced(simEvent) {
+      if (preconditionHolds()) checker.announced(simEvent);
     },
-    ...(probed && { probed: (nowUs) => isInside() && probed.call(checker, nowUs) }),
-    ...(acted && { acted: (nowUs) => isInside() && acted.call(checker, nowUs) }),
+    ...(probed && { probed: (nowUs) => preconditionHolds() && probed.call(checker, nowUs) }),
+    ...(acted && { acted: (nowUs) => preconditionHolds() && acted.call(checker, nowUs) }),
     end: (run) => checker.end(run),
   };
 }

@@ -1,8 +1,10 @@
-/** When something outside kept a process from its time: SIGSTOP and SIGCONT, a clock that was set, a start. */
+/**
+ * Tracks outside interference with each process's timing: SIGSTOP, SIGCONT, clock changes, stops and starts.
+ */
 import type { World } from '../src/engine/world.ts';
 import type { ProcessStatus } from '../src/engine/worldState.ts';
 
-/** What a process was after an action of the timeline that touched it. */
+/** Status and clock offset of a process after a timeline action changed either of them. */
 export interface Touch {
   readonly atUs: number;
   readonly status: ProcessStatus;
@@ -11,38 +13,43 @@ export interface Touch {
 
 export class Interference {
   readonly #world: World;
-  /** By process, in order of time, from before the first action on. */
-  readonly #touches: readonly Touch[][];
+  /** Changes per process, oldest first. The first entry is the state before any action. */
+  readonly #changes: readonly Touch[][];
 
   constructor(world: World) {
     this.#world = world;
-    this.#touches = world.state.processes.map((_, process) => [this.#now(process, Number.NEGATIVE_INFINITY)]);
+    this.#changes = world.state.processes.map((_, process) => [
+      this.#snapshot(process, Number.NEGATIVE_INFINITY),
+    ]);
   }
 
-  /** To be called after each action of the timeline. */
+  /** Records any changes. Call after each timeline action. */
   look(): void {
-    this.#touches.forEach((touches, process) => {
-      if (!this.#isAsSeen(process)) touches.push(this.#now(process, this.#world.state.nowUs));
+    this.#changes.forEach((changes, process) => {
+      if (!this.#isUnchanged(process)) changes.push(this.#snapshot(process, this.#world.state.nowUs));
     });
   }
 
-  /** What was done to a process, the latest first. */
+  /** The last three entries for a process, newest first. */
   lastTouches(process: number): readonly Touch[] {
-    return this.#touches[process]!.slice(-3).reverse();
+    return this.#changes[process]!.slice(-3).reverse();
   }
 
-  /** True when nothing has touched the process since then, not even an action that is being carried out. */
+  /**
+   * True if nothing has interfered with the process since `sinceUs`, including an action that is still being
+   * applied.
+   */
   isFreeSince(process: number, sinceUs: number): boolean {
-    return this.#touches[process]!.at(-1)!.atUs < sinceUs && this.#isAsSeen(process);
+    return this.#changes[process]!.at(-1)!.atUs < sinceUs && this.#isUnchanged(process);
   }
 
-  #isAsSeen(process: number): boolean {
-    const { status, clockOffsetUs } = this.#touches[process]!.at(-1)!;
-    const now = this.#now(process, 0);
-    return status === now.status && clockOffsetUs === now.clockOffsetUs;
+  #isUnchanged(process: number): boolean {
+    const { status, clockOffsetUs } = this.#changes[process]!.at(-1)!;
+    const current = this.#snapshot(process, 0);
+    return status === current.status && clockOffsetUs === current.clockOffsetUs;
   }
 
-  #now(process: number, atUs: number): Touch {
+  #snapshot(process: number, atUs: number): Touch {
     const { machines, processes } = this.#world.state;
     const { status, machine } = processes[process]!;
     return { atUs, status, clockOffsetUs: machines[machine]!.clockOffsetUs };

@@ -1,4 +1,4 @@
-/** How checkers read a live cluster. */
+/** Read-only queries that checkers use on a running cluster. */
 import { pathOf } from '../models/network/conditions.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
@@ -9,23 +9,23 @@ import type { Process } from '../src/engine/worldState.ts';
 import { nodeAt } from '../src/simulation/run/addresses.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
 
-/** The Sentinel that announces, with the master record that its event is about. */
+/** The Sentinel that emitted an event, with its record of the master that the event refers to. */
 export interface Speaker {
   readonly node: string;
   readonly state: SentinelState;
   readonly master: Instance;
-  /** Its wall clock, in microseconds. */
+  /** The Sentinel's wall clock, in microseconds. */
   readonly wallUs: number;
-  /** One run of the process: it forgets much when it is started anew. */
+  /** Identifies the process and its incarnation; a restart loses most in-memory state. */
   readonly life: number;
 }
 
-/** Processes of a cluster: the servers come first, the Sentinels after them. */
-const MOST_PROCESSES = 100_000;
+/** Upper bound on process indexes. Redis servers have the first indexes, followed by the Sentinels. */
+const MAX_PROCESSES = 100_000;
 
-/** Names a pair of processes, or of another number and a process. */
+/** Combines a number and a process index into one unique key. */
 export function pairOf(one: number, process: number): number {
-  return one * MOST_PROCESSES + process;
+  return one * MAX_PROCESSES + process;
 }
 
 function isSentinel({ scenario }: Cluster, process: number): boolean {
@@ -33,115 +33,124 @@ function isSentinel({ scenario }: Cluster, process: number): boolean {
   return process >= redis.length && process < redis.length + sentinels.length;
 }
 
-/** Names one run of the announcing process. */
+/** Identifies the current incarnation (one start-to-exit lifetime) of the process that emitted the event. */
 export function lifeOfSpeaker(cluster: Cluster, { process }: Pick<SimulationEvent, 'process'>): number {
   return pairOf(cluster.world.state.processes[process]!.incarnation, process);
 }
 
-/** It runs, and has not been started anew. */
-export function isAlive(cluster: Cluster, process: number, life: number): boolean {
+/** True if the process is running and has not restarted since `incarnationId` was taken. */
+export function isAlive(cluster: Cluster, process: number, incarnationId: number): boolean {
   const { status } = cluster.world.state.processes[process]!;
-  return status === 'running' && lifeOfSpeaker(cluster, { process }) === life;
+  return status === 'running' && lifeOfSpeaker(cluster, { process }) === incarnationId;
 }
 
-/** The wall clock of the announcing process, in microseconds. */
+/** Wall clock of the emitting process at the time of the event, in microseconds. */
 export function wallOf({ world }: Cluster, { process, atUs }: SimulationEvent): number {
   const { machines, processes } = world.state;
   return atUs + machines[processes[process]!.machine]!.clockOffsetUs;
 }
 
-/** The state of the announcing Sentinel, or null when it is none. */
+/** State of the Sentinel that emitted the event. Null if the process is not a Sentinel or has no state. */
 export function sentinelOf(cluster: Cluster, { process }: SimulationEvent): SentinelState | null {
   if (!isSentinel(cluster, process)) return null;
   return cluster.world.state.processes[process]!.state as SentinelState | null;
 }
 
-/** For events whose payload is an instance; null when the record is not there. */
-export function speakerOf(cluster: Cluster, announcement: SimulationEvent): Speaker | null {
-  return speakerAbout(cluster, announcement, parseInstance(announcement.message).master);
+/**
+ * The emitting Sentinel, for events whose payload describes an instance. Null if it has no record of that
+ * master.
+ */
+export function speakerOf(cluster: Cluster, simEvent: SimulationEvent): Speaker | null {
+  return speakerAbout(cluster, simEvent, parseInstance(simEvent.message).master);
 }
 
-/** The announcing Sentinel and its record of this master. */
-export function speakerAbout(cluster: Cluster, announcement: SimulationEvent, name: string): Speaker | null {
-  const state = sentinelOf(cluster, announcement);
+/** The emitting Sentinel with its record of the named master. Null if it has no such record. */
+export function speakerAbout(cluster: Cluster, simEvent: SimulationEvent, name: string): Speaker | null {
+  const state = sentinelOf(cluster, simEvent);
   const master = state === null ? null : masterByName(state, name);
   if (state === null || master === null) return null;
   return {
-    node: announcement.node,
+    node: simEvent.node,
     state,
     master,
-    wallUs: wallOf(cluster, announcement),
-    life: lifeOfSpeaker(cluster, announcement),
+    wallUs: wallOf(cluster, simEvent),
+    life: lifeOfSpeaker(cluster, simEvent),
   };
 }
 
-function running<State>({ world }: Cluster, from: number, until: number) {
-  const found: { readonly process: Process; readonly state: State }[] = [];
+function runningProcesses<State>({ world }: Cluster, from: number, until: number) {
+  const result: { readonly process: Process; readonly state: State }[] = [];
   for (let index = from; index < until; index++) {
     const process = world.state.processes[index]!;
-    // A process that says `ready` while it boots has no state yet.
+    // A process that emits `ready` during boot has no state yet.
     if (process.status === 'running' && process.state !== null)
-      found.push({ process, state: process.state as State });
+      result.push({ process, state: process.state as State });
   }
-  return found;
+  return result;
 }
 
-/** Every running server with its process, in the order of the deployment. */
+/** Every running Redis server with its process, in deployment order. */
 export function servers(cluster: Cluster) {
-  return running<RedisState>(cluster, 0, cluster.scenario.deployment.redis.length);
+  return runningProcesses<RedisState>(cluster, 0, cluster.scenario.deployment.redis.length);
 }
 
-/** The same for what is done every second: by number, and without a list. */
+/**
+ * Calls `visit` for every running Redis server. Allocates no list, because probes call it every simulated
+ * second.
+ */
 export function eachServer(
   { world, scenario }: Cluster,
-  look: (state: RedisState, process: Process, index: number) => void,
+  visit: (state: RedisState, process: Process, index: number) => void,
 ): void {
   const { processes } = world.state;
   for (let index = 0; index < scenario.deployment.redis.length; index++) {
     const process = processes[index]!;
     if (process.status === 'running' && process.state !== null) {
-      look(process.state as RedisState, process, index);
+      visit(process.state as RedisState, process, index);
     }
   }
 }
 
-/** Every running Sentinel with its process, in the order of the deployment. */
+/** Every running Sentinel with its process, in deployment order. */
 export function sentinels(cluster: Cluster) {
   const { redis, sentinels: all } = cluster.scenario.deployment;
-  return running<SentinelState>(cluster, redis.length, redis.length + all.length);
+  return runningProcesses<SentinelState>(cluster, redis.length, redis.length + all.length);
 }
 
-/** The entries of a table. */
+/** Resolves instance ids to the Sentinel's instance records. */
 export function entries(state: SentinelState, ids: readonly number[]): Instance[] {
   return ids.map((id) => state.instances[id]!);
 }
 
-/** The wall clock of a process at this instant of the world, in microseconds. */
+/** Wall clock of a process at simulation time `nowUs`, in microseconds. */
 export function wallAt({ world }: Cluster, process: Process, nowUs: number): number {
   return nowUs + world.state.machines[process.machine]!.clockOffsetUs;
 }
 
-/** True when the Sentinel that has announced its vote is its own candidate. */
+/** True if the Sentinel that emitted this vote voted for itself. */
 export function isOwnVote(cluster: Cluster, vote: SimulationEvent): boolean {
   return parseVote(vote.message).candidate === sentinelOf(cluster, vote)?.myId;
 }
 
-/** The process behind an address that a node knows, by number; -1: none. */
+/** Index of the process that an instance's address leads to, as seen from `node`. -1 if there is none. */
 export function processBehind(cluster: Cluster, { address }: Instance, node: string): number {
   const { ip, hostname, port } = address;
   const name = nodeAt(cluster, { host: ip === '' ? hostname : ip, port }, node);
   return name === undefined ? -1 : (cluster.processByName.get(name) ?? -1);
 }
 
-/** The longest that a question and its answer travel, in microseconds. */
+/** Maximum round-trip time between two processes, in microseconds. */
 export function roundTripUs({ world }: Cluster, one: number, other: number): number {
   const { network, processes } = world.state;
-  const [here, there] = [processes[one]!.machine, processes[other]!.machine];
-  const paths = [pathOf(network, here, there), pathOf(network, there, here)];
+  const [oneMachine, otherMachine] = [processes[one]!.machine, processes[other]!.machine];
+  const paths = [pathOf(network, oneMachine, otherMachine), pathOf(network, otherMachine, oneMachine)];
   return paths.reduce((sum, path) => sum + path.latencyUs + path.jitterUs, 0);
 }
 
-/** True when the process behind an instance runs, and the Sentinel has had a PONG of it since it was started. */
+/**
+ * True if the instance's process is running, and the Sentinel is connected and has received a PONG since that
+ * process started.
+ */
 export function hears(cluster: Cluster, { node, state, wallUs }: Speaker, instance: Instance): boolean {
   const { processes, nowUs } = cluster.world.state;
   const other = processes[processBehind(cluster, instance, node)];

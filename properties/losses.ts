@@ -1,4 +1,7 @@
-/** Which acknowledged writes are lost: their classes, and the windows of those. */
+/**
+ * Properties of lost writes: whether acknowledged writes are lost, and whether each loss has a known class
+ * and lies in that class's time window.
+ */
 import { TIMEOUT_LATENESS_US } from '../models/client/discovery.ts';
 import type { ClientState } from '../models/client/state.ts';
 import type { EventName } from '../models/events.ts';
@@ -14,150 +17,165 @@ import { moment } from '../src/util/text/numbers.ts';
 import { toMs } from '../src/util/time.ts';
 import { type CheckContext, type Checker, Findings, type Property, type Verdict } from './property.ts';
 
-const ONE_MASTER =
+const ONE_MASTER_ASSUMPTION =
   'one group of servers, and one live master at the end, with its data loaded, to compare with';
 
-/** The writes of one client that are lost, with its acknowledgements. */
-interface Loss {
+/** The lost writes of one client. `client` holds all its acknowledgements. */
+interface ClientLoss {
   readonly client: ClientState;
   readonly lost: readonly LostWrite[];
 }
 
-const LOSSES = new WeakMap<RunDocument, Loss[] | null>();
+const LOSS_CACHE = new WeakMap<RunDocument, ClientLoss[] | null>();
 
-/** The lost writes of all clients, or null without one live master to compare with; looked for once a run. */
-function lossesOf(context: CheckContext, run: RunDocument, isUnbroken: boolean): Loss[] | null {
-  const known = LOSSES.get(run);
-  if (known !== undefined) return known;
+/** The lost writes of all clients, cached per run. Null if there is no single live master to compare with. */
+function lossesOf(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
+  const cached = LOSS_CACHE.get(run);
+  if (cached !== undefined) return cached;
   const losses = findLosses(context, run, isUnbroken);
-  LOSSES.set(run, losses);
+  LOSS_CACHE.set(run, losses);
   return losses;
 }
 
-function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean): Loss[] | null {
+function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
   const { cluster, zeroUs } = context;
   const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
-  // The one live master of several groups need not be the one that was written to.
+  // With several replication groups, the only live master may not be the one that the clients wrote to.
   if (master === null || new Set(groupOf(cluster).values()).size > 1) return null;
-  const kept = processOf(cluster, master).state as RedisState;
-  if (kept.load !== null) return null;
+  const masterState = processOf(cluster, master).state as RedisState;
+  if (masterState.load !== null) return null;
   const clients = cluster.scenario.clients.flatMap(({ name }) => {
     const state = cluster.processByName.has(name) ? processOf(cluster, name).state : null;
     return state === null ? [] : [state as ClientState];
   });
   const acknowledged = clients.reduce((sum, { ackedSequences }) => sum + ackedSequences.length, 0);
-  // Every write has a key of its own, so one history without a break has as many keys.
-  if (isUnbroken && kept.keyspace.map.size >= acknowledged)
+  // Every write has its own key, so with an unbroken replication history the key count shows that none is
+  // lost.
+  if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
     return clients.map((client) => ({ client, lost: [] }));
   const history = historyOf(cluster, zeroUs, run, master);
   return clients.map((client) => ({
     client,
-    lost: eachLostWrite(client, (key) => hasKey(kept, key), history),
+    lost: eachLostWrite(client, (key) => hasKey(masterState, key), history),
   }));
 }
 
-/** Everything after which a server no longer has its own history; a change of its role is one too. */
-const BREAKS: readonly EventName[] = ['ready', 'loading', 'full-resync-done', 'partial-resync'];
-const BREAK_NAMES: ReadonlySet<string> = new Set(BREAKS);
+/**
+ * Events after which a server's replication history may have been replaced. A role change also counts as such
+ * a break.
+ */
+const HISTORY_BREAKS: readonly EventName[] = ['ready', 'loading', 'full-resync-done', 'partial-resync'];
+const HISTORY_BREAK_SET: ReadonlySet<string> = new Set(HISTORY_BREAKS);
 
-/** A load begins, and ends. */
-const LOADS: ReadonlySet<string> = new Set(['loading', 'loaded']);
+/** Events that mark the start and end of loading data. */
+const LOAD_EVENTS: ReadonlySet<string> = new Set(['loading', 'loaded']);
 
-/** When a server lost its history or its role, in ms, in order. */
-function breaksOf(by: string, { events }: RunDocument): number[] {
+/**
+ * Times, in ms and ascending, at which a server's replication history was broken or the server was demoted.
+ */
+function historyBreakTimes(server: string, { events }: RunDocument): number[] {
   return events
     .filter(
       ({ node, event, message }) =>
-        node === by && (BREAK_NAMES.has(event) || (event === 'role-changed' && message !== 'master')),
+        node === server &&
+        (HISTORY_BREAK_SET.has(event) || (event === 'role-changed' && message !== 'master')),
     )
     .map(({ t }) => t);
 }
 
-/** How long an acknowledgement may be on its way, in ms: until its client gives up. */
-function underWayMs({ clients }: Scenario): number {
+/** Maximum time that an acknowledgement can be in flight, in ms: until the client times out. */
+function maxInFlightMs({ clients }: Scenario): number {
   const timeoutsUs = clients.map(({ timeoutUs }) => timeoutUs ?? Number.POSITIVE_INFINITY);
   return Math.max(0, ...timeoutsUs.map((us) => (us + TIMEOUT_LATENESS_US) / 1000));
 }
 
-/** Down, or loading what it has on disk: why its writes are lost is not known yet. */
-function isAway(by: string, { final, events }: RunDocument): boolean {
-  const last = final.find(({ node }) => node === by);
-  const loads = events.findLast(({ node, event }) => node === by && LOADS.has(event));
-  return (last !== undefined && 'down' in last) || loads?.event === 'loading';
+/**
+ * True if the server is down or still loading at the end of the run, so the cause of its lost writes is not
+ * known yet.
+ */
+function isDownOrLoading(server: string, { final, events }: RunDocument): boolean {
+  const last = final.find(({ node }) => node === server);
+  const lastLoadEvent = events.findLast(({ node, event }) => node === server && LOAD_EVENTS.has(event));
+  return (last !== undefined && 'down' in last) || lastLoadEvent?.event === 'loading';
 }
 
-/** The class has a name, and what ends its window has come. */
-function judgeClass(
+/**
+ * Checks that a lost write has a known class, and that the history break that ends its window has occurred.
+ */
+function checkLossClass(
   { by, t, reason }: LostWrite,
   run: RunDocument,
   graceMs: number,
   findings: Findings,
 ): void {
   findings.witness();
-  const isGone = isAway(by, run);
-  const breaks = breaksOf(by, run);
-  if (!isGone && !breaks.some((at) => at >= t - graceMs)) {
+  const isUnavailable = isDownOrLoading(by, run);
+  const breaks = historyBreakTimes(by, run);
+  if (!isUnavailable && !breaks.some((at) => at >= t - graceMs)) {
     findings.violate(`${by} at ${moment(t)}: ${reason}, yet it kept its history`);
   }
-  if (reason !== 'unexplained' || isGone) return;
-  // The cause is looked for at the acknowledgement's arrival, when the server may have another role already.
-  const overtaken = breaks.some((at) => at >= t - graceMs && at <= t);
-  if (!overtaken) findings.violate(`${by} at ${t} ms: a loss without a cause`);
+  if (reason !== 'unexplained' || isUnavailable) return;
+  // The cause is determined when the acknowledgement arrives, and by then the server's role may have changed.
+  const wasInFlightAtBreak = breaks.some((at) => at >= t - graceMs && at <= t);
+  if (!wasInFlightAtBreak) findings.violate(`${by} at ${t} ms: a loss without a cause`);
 }
 
-/** What a server acknowledges between two breaks. */
-interface Term {
+/** Tracks the writes that a server acknowledges between two history breaks. */
+interface HistorySegment {
   readonly breaks: readonly number[];
-  /** How many of them lie behind. */
-  past: number;
-  /** Its first lost write, in ms. */
-  lostFrom: number | null;
+  /** Number of breaks already passed. */
+  passedBreaks: number;
+  /** Time of the first lost write since the last break, in ms. Null if there is none. */
+  firstLostMs: number | null;
 }
 
 /**
- * A history is cut, never pierced (R-ACKW-2): of what a server acknowledged to a client between two breaks, nothing after
- * a lost write is kept. Acknowledgements that may have overtaken a break belong to neither side.
+ * Checks that lost writes form a suffix (R-ACKW-2): among the writes that a server acknowledged to a client
+ * between two history breaks, none after a lost write survives. Acknowledgements that may have been in flight
+ * during a break are skipped.
  */
-function judgeWindow(
-  { client, lost }: Loss,
+function checkLossWindow(
+  { client, lost }: ClientLoss,
   context: CheckContext,
   run: RunDocument,
   findings: Findings,
 ): void {
-  const graceMs = underWayMs(context.prepared.scenario);
-  const nodeNoted = notedIn(context.cluster);
-  const gone = new Set(lost.map(({ t, by }) => `${t} ${by}`));
-  const terms = new Map<string, Term>();
+  const graceMs = maxInFlightMs(context.prepared.scenario);
+  const resolveNode = notedIn(context.cluster);
+  const lostKeys = new Set(lost.map(({ t, by }) => `${t} ${by}`));
+  const segments = new Map<string, HistorySegment>();
   client.ackedAtUs.forEach((ackedUs, index) => {
     const t = toMs(ackedUs - context.zeroUs);
-    const by = nodeNoted(client.ackedBy[index]!, client.name) ?? '';
-    let term = terms.get(by);
-    if (term === undefined) {
-      term = { breaks: breaksOf(by, run), past: 0, lostFrom: null };
-      terms.set(by, term);
+    const by = resolveNode(client.ackedBy[index]!, client.name) ?? '';
+    let segment = segments.get(by);
+    if (segment === undefined) {
+      segment = { breaks: historyBreakTimes(by, run), passedBreaks: 0, firstLostMs: null };
+      segments.set(by, segment);
     }
-    while (term.past < term.breaks.length && term.breaks[term.past]! <= t) {
-      term.past++;
-      term.lostFrom = null;
+    while (segment.passedBreaks < segment.breaks.length && segment.breaks[segment.passedBreaks]! <= t) {
+      segment.passedBreaks++;
+      segment.firstLostMs = null;
     }
-    if (term.past > 0 && term.breaks[term.past - 1]! >= t - graceMs) return;
-    if (gone.has(`${t} ${by}`)) term.lostFrom ??= t;
-    else if (term.lostFrom !== null) {
-      findings.violate(`${by} at ${moment(t)}: kept, though its write of ${moment(term.lostFrom)} is lost`);
+    if (segment.passedBreaks > 0 && segment.breaks[segment.passedBreaks - 1]! >= t - graceMs) return;
+    if (lostKeys.has(`${t} ${by}`)) segment.firstLostMs ??= t;
+    else if (segment.firstLostMs !== null) {
+      findings.violate(
+        `${by} at ${moment(t)}: kept, though its write of ${moment(segment.firstLostMs)} is lost`,
+      );
     }
   });
 }
 
 function lossChecker(
   context: CheckContext,
-  judge: (losses: Loss[] | null, run: RunDocument) => Verdict,
+  evaluate: (losses: ClientLoss[] | null, run: RunDocument) => Verdict,
 ): Checker {
   let isUnbroken = true;
   return {
     announced() {
       isUnbroken = false;
     },
-    end: (run) => judge(lossesOf(context, run, isUnbroken), run),
+    end: (run) => evaluate(lossesOf(context, run, isUnbroken), run),
   };
 }
 
@@ -167,7 +185,7 @@ export const lossesAreClassified: Property = {
     'Every lost write has a named class, one of those of the run document, and lies in its window: from the first write that the surviving history lacks until the server that acknowledged it is demoted, restarted, resynchronised or ends. Nothing that it acknowledged in between is kept.',
   arena: 'always',
   assumptions: [
-    ONE_MASTER,
+    ONE_MASTER_ASSUMPTION,
     'an acknowledgement is on its way for up to the client’s time-out, so a demotion may overtake it',
   ],
   parameters: [],
@@ -186,14 +204,14 @@ export const lossesAreClassified: Property = {
     'S-FSM-9',
   ],
   holds: true,
-  hears: [...BREAKS, 'role-changed'],
+  hears: [...HISTORY_BREAKS, 'role-changed'],
   begin: (context) =>
     lossChecker(context, (losses, run) => {
       const findings = new Findings();
-      const graceMs = underWayMs(context.prepared.scenario);
+      const graceMs = maxInFlightMs(context.prepared.scenario);
       for (const loss of losses ?? []) {
-        for (const write of loss.lost) judgeClass(write, run, graceMs, findings);
-        if (loss.lost.length > 0) judgeWindow(loss, context, run, findings);
+        for (const write of loss.lost) checkLossClass(write, run, graceMs, findings);
+        if (loss.lost.length > 0) checkLossWindow(loss, context, run, findings);
       }
       return findings.verdict();
     }),
@@ -203,13 +221,13 @@ export const noLostWrite: Property = {
   name: 'no-lost-write',
   statement: 'A write that was acknowledged is on the master at the end.',
   arena: 'always',
-  assumptions: [ONE_MASTER],
+  assumptions: [ONE_MASTER_ASSUMPTION],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag', 'appendonly', 'save'],
   witness: 'a write was acknowledged, and there is one master at the end',
   rules: ['R-ACKW-1', 'R-LOSS-1', 'R-LOSS-3'],
   holds: false,
   counterexample: 'no-lost-write',
-  hears: [...BREAKS, 'role-changed'],
+  hears: [...HISTORY_BREAKS, 'role-changed'],
   begin: (context) =>
     lossChecker(context, (losses) => {
       const lost = (losses ?? []).flatMap((loss) => loss.lost);

@@ -1,4 +1,7 @@
-/** What a Sentinel still knows after a restart (sections 9.1 and 16). */
+/**
+ * Property: a Sentinel keeps its id, epoch, vote and master address across a restart (S-VOTE-5, S-VOTE-6,
+ * S-PERSIST-3..5).
+ */
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import type { Place } from '../src/domain/deployment/whereabouts.ts';
@@ -8,75 +11,80 @@ import { nodeAt } from '../src/simulation/run/addresses.ts';
 import { entries, lifeOfSpeaker, sentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
-/** What a Sentinel has said, or has had, that a restart must not take from it. */
-interface Memory {
+/** State observed in a Sentinel that must survive its restart. */
+interface DurableState {
   readonly myId: string;
-  life: number;
+  incarnationId: number;
   currentEpoch: number;
   votedEpoch: number;
-  /** Master → where a switch has put it, with which configuration epoch. */
+  /** By master name: the address and configuration epoch of the last switch. */
   readonly switched: Map<string, { readonly to: Place; readonly configEpoch: number }>;
 }
 
-/** What is forgotten of it, in words. */
-function forgotten({ cluster }: CheckContext, node: string, memory: Memory, state: SentinelState): string[] {
+/** Describes each part of the expected state that the Sentinel has lost. */
+function describeLostState(
+  { cluster }: CheckContext,
+  node: string,
+  durable: DurableState,
+  state: SentinelState,
+): string[] {
   const votes = entries(state, state.masterIds).map(({ leaderEpoch }) => leaderEpoch);
   const lost: string[] = [];
-  if (state.myId !== memory.myId) lost.push('its id');
-  if (state.currentEpoch < memory.currentEpoch) lost.push(`epoch ${memory.currentEpoch}`);
-  if (Math.max(...votes) < memory.votedEpoch) lost.push(`its vote in epoch ${memory.votedEpoch}`);
-  for (const [name, { to, configEpoch }] of memory.switched) {
+  if (state.myId !== durable.myId) lost.push('its id');
+  if (state.currentEpoch < durable.currentEpoch) lost.push(`epoch ${durable.currentEpoch}`);
+  if (Math.max(...votes) < durable.votedEpoch) lost.push(`its vote in epoch ${durable.votedEpoch}`);
+  for (const [name, { to, configEpoch }] of durable.switched) {
     const master = masterByName(state, name);
     if (master === null || master.configEpoch > configEpoch) continue;
     if (master.configEpoch < configEpoch) lost.push(`configuration epoch ${configEpoch} of ${name}`);
     const { hostname: host, port } = master.address;
-    const [named, expected] = [{ host, port }, to].map((place) => nodeAt(cluster, place, node));
-    if (named !== expected) lost.push(`that ${name} is ${to.host}`);
+    const [actual, expected] = [{ host, port }, to].map((address) => nodeAt(cluster, address, node));
+    if (actual !== expected) lost.push(`that ${name} is ${to.host}`);
   }
   return lost;
 }
 
-function memoryChecker(context: CheckContext): Checker {
+function persistenceChecker(context: CheckContext): Checker {
   const { cluster } = context;
   const findings = new Findings();
-  const memories = new Map<number, Memory>();
+  const durableStates = new Map<number, DurableState>();
 
-  function remember(announcement: SimulationEvent, memory: Memory, state: SentinelState): void {
-    const { event, message } = announcement;
+  function record(simEvent: SimulationEvent, durable: DurableState, state: SentinelState): void {
+    const { event, message } = simEvent;
     if (event === '+monitor') return;
-    memory.currentEpoch = Math.max(memory.currentEpoch, state.currentEpoch);
-    if (event === '+vote-for-leader') memory.votedEpoch = parseVote(message).epoch;
+    durable.currentEpoch = Math.max(durable.currentEpoch, state.currentEpoch);
+    if (event === '+vote-for-leader') durable.votedEpoch = parseVote(message).epoch;
     if (event !== '+switch-master') return;
     const { master: name, to: host, toPort } = parseSwitch(message);
     const master = masterByName(state, name);
     if (master !== null)
-      memory.switched.set(name, { to: { host, port: Number(toPort) }, configEpoch: master.configEpoch });
+      durable.switched.set(name, { to: { host, port: Number(toPort) }, configEpoch: master.configEpoch });
   }
 
-  function compare({ node }: SimulationEvent, memory: Memory, state: SentinelState): void {
-    if (memory.votedEpoch > 0 || memory.switched.size > 0) findings.witness();
-    const lost = forgotten(context, node, memory, state);
+  function compare({ node }: SimulationEvent, durable: DurableState, state: SentinelState): void {
+    if (durable.votedEpoch > 0 || durable.switched.size > 0) findings.witness();
+    const lost = describeLostState(context, node, durable, state);
     if (lost.length > 0) findings.violate(`${node} has forgotten ${lost.join(', ')}`);
   }
 
   return {
-    announced(announcement) {
-      const state = sentinelOf(cluster, announcement);
+    announced(simEvent) {
+      const state = sentinelOf(cluster, simEvent);
       if (state === null) return;
-      const life = lifeOfSpeaker(cluster, announcement);
-      const { process } = announcement;
-      let memory = memories.get(process);
-      if (memory === undefined) {
+      const incarnationId = lifeOfSpeaker(cluster, simEvent);
+      const { process } = simEvent;
+      let durable = durableStates.get(process);
+      if (durable === undefined) {
         const { myId } = state;
-        const none = { currentEpoch: 0, votedEpoch: 0 };
-        memory = { myId, life, ...none, switched: new Map() };
-        memories.set(process, memory);
+        const zeroEpochs = { currentEpoch: 0, votedEpoch: 0 };
+        durable = { myId, incarnationId, ...zeroEpochs, switched: new Map() };
+        durableStates.set(process, durable);
       }
-      if (memory.life !== life) {
-        memory.life = life;
-        compare(announcement, memory, state);
+      if (durable.incarnationId !== incarnationId) {
+        durable.incarnationId = incarnationId;
+        compare(simEvent, durable, state);
       }
-      remember(announcement, memory, state);
+      record(simEvent, durable, state);
     },
     end: () => findings.verdict(),
   };
@@ -93,5 +101,5 @@ export const restartRemembers: Property = {
   rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5'],
   holds: true,
   hears: ['+monitor', '+new-epoch', '+vote-for-leader', '+switch-master'],
-  begin: memoryChecker,
+  begin: persistenceChecker,
 };

@@ -1,4 +1,4 @@
-/** What a property is: a law of Sentinel, and a checker that follows one run. */
+/** Types for protocol properties and for the checkers that evaluate them on one run. */
 import type { EventName } from '../models/events.ts';
 import type { RunDocument } from '../src/domain/document/runDocument.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
@@ -7,72 +7,75 @@ import type { Cluster } from '../src/simulation/run/cluster.ts';
 import type { Precondition } from './arena.ts';
 import type { Interference } from './interference.ts';
 
-/** A time limit that a run was held against, in milliseconds. */
+/** A time limit that a run was checked against, and the run's worst observation. Both in milliseconds. */
 export interface Observed {
   readonly bound: number;
-  /** The observation that came closest to the limit, or furthest beyond it. */
+  /** The observation that came closest to the limit, or exceeded it the most. */
   readonly tightest: number;
 }
 
 export interface Verdict {
-  /** What breaks the property, in words; null when it holds. */
+  /** Description of the violation. Null if the property holds. */
   readonly violation: string | null;
-  /** True when the run put the property to the test at all. */
+  /** True if the run exercised the property, so that a pass is not vacuous. */
   readonly witnessed: boolean;
   readonly observed?: Observed;
 }
 
-/** The run that a checker is to follow. It may read everything and must change nothing. */
+/** The run that a checker observes. A checker may read everything but must change nothing. */
 export interface CheckContext {
   readonly prepared: PreparedRun;
   readonly seed: number;
   readonly cluster: Cluster;
-  /** Time zero, in microseconds of the world. */
+  /** Time zero of the scenario, in microseconds of simulation time. */
   readonly zeroUs: number;
   readonly interference: Interference;
-  /** Lets a checker look at this instant of the world, before anything else of it happens. */
-  lookAt(atUs: number, look: () => void): void;
+  /** Schedules a callback at simulation time `atUs`, before any other event at that time. */
+  lookAt(atUs: number, callback: () => void): void;
 }
 
 export interface Checker {
-  /** An event of `Property.hears`, before it takes further effect. */
-  announced(announcement: SimulationEvent): void;
-  /** Once a simulated second, from time zero on; for what no event tells. */
+  /** Called for each event listed in `Property.hears`, before the event has any further effect. */
+  announced(simEvent: SimulationEvent): void;
+  /** Called once per simulated second from time zero, to check state that no event reports. */
   probed?(nowUs: number): void;
-  /** Just after the timeline acted. */
+  /** Called right after each timeline action. */
   acted?(nowUs: number): void;
-  /** After the last event. The document is worked out part by part as it is read. */
+  /** Called after the last event. The parts of `run` are computed lazily, on access. */
   end(run: RunDocument): Verdict;
 }
 
 export interface Property {
-  /** A word or a few, joined by hyphens. */
+  /** Identifier in kebab-case. */
   readonly name: string;
   readonly statement: string;
   readonly arena: Precondition;
-  /** What else it takes for granted. */
+  /** Assumptions beyond the precondition (`arena`). */
   readonly assumptions: readonly string[];
-  /** What its limits depend on, under the names of sentinel.conf and redis.conf. */
+  /** The sentinel.conf and redis.conf directives that the property's limits depend on. */
   readonly parameters: readonly string[];
-  /** The limit over the configuration, where there is one. */
+  /** The limit as a formula over the configuration, if there is one. */
   readonly formula?: string;
-  /** What counts as having been put to the test. */
+  /** Describes what must happen in a run for it to exercise the property. */
   readonly witness: string;
-  /** Rules of the protocol that it follows from (docs/rules.md). */
+  /** Ids of the protocol rules that the property follows from (docs/rules.md). */
   readonly rules: readonly string[];
-  /** False: people expect it, and a real Sentinel breaks it. */
+  /** False for a property that users commonly expect but that real Sentinel violates. */
   readonly holds: boolean;
-  /** Its smallest known counterexample, by the name of a scenario; only where it does not hold. */
+  /** Scenario name of the smallest known counterexample. Set only if `holds` is false. */
   readonly counterexample?: string;
-  /** Events that its checker wants to hear. */
+  /** Events that the property's checker subscribes to. */
   readonly hears: readonly EventName[];
   begin(context: CheckContext): Checker;
 }
 
-/** The checker of a run that is not to be judged. */
+/** Checker for runs to which a property does not apply. Reports neither a violation nor a witness. */
 export const UNJUDGED: Checker = { announced() {}, end: () => ({ violation: null, witnessed: false }) };
 
-/** Collects what a checker finds: the first violation, whether there was anything to judge, the tightest time. */
+/**
+ * Collects a checker's results: the first violation, whether the property was exercised, and the tightest
+ * timing.
+ */
 export class Findings {
   #violation: string | null = null;
   #observed: Observed | null = null;
@@ -86,34 +89,37 @@ export class Findings {
     this.#witnesses++;
   }
 
-  /** Keeps the observation with the least room, in microseconds: below `boundUs`, or above it for a lower limit. */
+  /**
+   * Keeps the observation with the smallest margin to its bound, which is an upper limit unless `isLower` is
+   * set. Arguments are in microseconds.
+   */
   observe(us: number, boundUs: number, isLower = false): void {
-    const room = (observed: Observed) =>
+    const margin = (observed: Observed) =>
       isLower ? observed.tightest - observed.bound : observed.bound - observed.tightest;
     const observed = { bound: boundUs / 1000, tightest: us / 1000 };
-    if (this.#observed === null || room(observed) < room(this.#observed)) this.#observed = observed;
+    if (this.#observed === null || margin(observed) < margin(this.#observed)) this.#observed = observed;
   }
 
-  /** Holds a duration against its upper limit; both in microseconds. */
+  /** Checks a duration against an upper limit. */
   within(durationUs: number, limitUs: number, text: string): void {
     this.witness();
     this.observe(durationUs, limitUs);
-    if (durationUs > limitUs) this.violate(`${text}: ${inMs(durationUs)}, limit ${inMs(limitUs)}`);
+    if (durationUs > limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);
   }
 
-  /** Holds a duration against its lower limit; both in microseconds. */
+  /** Checks a duration against a lower limit. */
   noSooner(durationUs: number, limitUs: number, text: string): void {
     this.witness();
     this.observe(durationUs, limitUs, true);
-    if (durationUs < limitUs) this.violate(`${text}: ${inMs(durationUs)}, limit ${inMs(limitUs)}`);
+    if (durationUs < limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);
   }
 
   verdict(): Verdict {
-    const plain = { violation: this.#violation, witnessed: this.#witnesses > 0 };
-    return this.#observed === null ? plain : { ...plain, observed: this.#observed };
+    const base = { violation: this.#violation, witnessed: this.#witnesses > 0 };
+    return this.#observed === null ? base : { ...base, observed: this.#observed };
   }
 }
 
-function inMs(us: number): string {
+function formatMs(us: number): string {
   return `${Math.round(us / 1000)} ms`;
 }

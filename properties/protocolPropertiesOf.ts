@@ -1,4 +1,4 @@
-/** The catalogue as fast-check properties over one deployment. */
+/** Exposes the property catalogue as fast-check properties of one deployment. */
 import fc from 'fast-check';
 import type { DeploymentProperty } from '../src/analysis/test/propertiesOf.ts';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
@@ -8,15 +8,16 @@ import { catalogue } from './catalogue.ts';
 import { judgeRun } from './checkRun.ts';
 import type { Property } from './property.ts';
 
-/** Judges one run; null when the property holds in it. */
+/** Checks one property on one run and describes the violation. Null if the property holds. */
 export function violationOf(property: Property, { prepared, seed }: ArbitraryRun): string | null {
   return judgeRun(prepared, seed, [property]).judgements[0]!.verdict.violation;
 }
 
 /**
- * Every property of the catalogue that holds, over arbitrary faults around this deployment.
- * @param deployment itself, or the path of its compose file or folder
- * @throws InputError when the files cannot be used
+ * Returns a fast-check property, over arbitrary faults in this deployment, for every catalogue property that
+ * is expected to hold.
+ * @param deployment A deployment, or the path of its compose file or folder.
+ * @throws InputError if the files cannot be used.
  */
 export function protocolPropertiesOf(
   deployment: Deployment | string,

@@ -1,4 +1,4 @@
-/** Pointing the other replicas to the new master (section 13). */
+/** Property: `parallel-syncs` limits how many replicas are pointed to the new master at once (S-RECONF-3). */
 import { RECONF_INPROG, RECONF_SENT, UPDATE_CONFIG } from '../models/sentinel/flags.ts';
 import { entries, speakerOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
@@ -19,23 +19,24 @@ export const parallelSyncs: Property = {
   hears: ['+slave-reconf-sent', '+slave-reconf-inprog', '+set'],
   begin({ cluster }) {
     const findings = new Findings();
-    let changed = false;
+    let wasReconfigured = false;
     return {
-      announced(announcement) {
-        if (announcement.event === '+set') changed = true;
-        if (changed && announcement.event !== '+slave-reconf-sent') return;
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const { state, master } = speaker;
-        // S-TIMER-8: one master a tick is switched; until then the last call shows.
+      announced(simEvent) {
+        if (simEvent.event === '+set') wasReconfigured = true;
+        if (wasReconfigured && simEvent.event !== '+slave-reconf-sent') return;
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const { state, master } = emitter;
+        // S-TIMER-8: only one master is switched per tick. Until then, the flags still show the final
+        // REPLICAOF to all remaining replicas (S-RECONF-6).
         if (master.failoverState === UPDATE_CONFIG) return;
         findings.witness();
-        const busy = entries(state, master.replicaIds).filter(
+        const inProgress = entries(state, master.replicaIds).filter(
           ({ flags }) => (flags & (RECONF_SENT | RECONF_INPROG)) !== 0,
         );
-        if (busy.length > master.parallelSyncs) {
+        if (inProgress.length > master.parallelSyncs) {
           findings.violate(
-            `${announcement.node} reconfigures ${busy.length}, parallel-syncs ${master.parallelSyncs}`,
+            `${simEvent.node} reconfigures ${inProgress.length}, parallel-syncs ${master.parallelSyncs}`,
           );
         }
       },

@@ -1,4 +1,4 @@
-/** The other side of the fence: when writes must not be refused. */
+/** Property: a master refuses writes under `min-replicas-to-write` only when it has too few good replicas. */
 import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { RedisDisk } from '../models/redis/spec.ts';
@@ -6,15 +6,17 @@ import type { SimulationEvent } from '../src/engine/world.ts';
 import { servers, wallAt } from './look.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
-/** Online replicas whose ACK is at most max-lag whole seconds old (R-MINREP-1). */
-function goodReplicas({ replicas, config }: RedisState, wallUs: number): number {
+/**
+ * Counts the online replicas whose last ACK is at most `min-replicas-max-lag` whole seconds old (R-MINREP-1).
+ */
+function countGoodReplicas({ replicas, config }: RedisState, wallUs: number): number {
   const nowSec = Math.floor(wallUs / 1_000_000);
   return replicas.filter(
     ({ phase, ackSec }) => phase === 'online' && nowSec - ackSec <= config.minReplicasMaxLagSec,
   ).length;
 }
 
-function judgeRefusal(
+function checkRefusal(
   { cluster }: CheckContext,
   { process, atUs, node }: SimulationEvent,
   findings: Findings,
@@ -23,41 +25,45 @@ function judgeRefusal(
   const state = server.state as RedisState | null;
   if (state === null) return;
   findings.witness();
-  const good = goodReplicas(state, wallAt(cluster, server, atUs));
+  const good = countGoodReplicas(state, wallAt(cluster, server, atUs));
   const { minReplicasToWrite } = state.config;
   if (good >= minReplicasToWrite) {
     findings.violate(`${node} refuses writes with ${good} good replicas of ${minReplicasToWrite}`);
   }
 }
 
-/** When a server first refused writes, in microseconds: by its own word, or because it starts with a count of 0 (R-MINREP-2). */
+/**
+ * Tracks when any server first refused writes: it either emitted `writes-refused`, or started with a
+ * good-replica count of 0 (R-MINREP-2).
+ */
 class FirstRefusal {
-  #us: number;
+  #firstUs: number;
   readonly #context: CheckContext;
 
   constructor(context: CheckContext) {
     this.#context = context;
     const isRefusing = servers(context.cluster).some(({ state }) => state.fenced);
-    this.#us = isRefusing ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+    this.#firstUs = isRefusing ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
 
-  heard({ event, process, atUs }: SimulationEvent): void {
+  onEvent({ event, process, atUs }: SimulationEvent): void {
     const { world, scenario } = this.#context.cluster;
-    const written = scenario.deployment.redis[process]?.config;
-    if (written === undefined) return;
-    const { minReplicasToWrite } = (world.state.processes[process]!.disk as RedisDisk).config ?? written;
-    if (event === 'writes-refused' || minReplicasToWrite > 0) this.#us = Math.min(this.#us, atUs);
+    const initialConfig = scenario.deployment.redis[process]?.config;
+    if (initialConfig === undefined) return;
+    const { minReplicasToWrite } =
+      (world.state.processes[process]!.disk as RedisDisk).config ?? initialConfig;
+    if (event === 'writes-refused' || minReplicasToWrite > 0) this.#firstUs = Math.min(this.#firstUs, atUs);
   }
 
-  /** Holds what the clients heard against it. */
-  judge(findings: Findings): void {
+  /** Reports a violation if a client received -NOREPLICAS before the first refusal. */
+  checkClients(findings: Findings): void {
     const { world, scenario, processByName } = this.#context.cluster;
     for (const { name } of scenario.clients) {
       const process = processByName.get(name);
       const state =
         process === undefined ? null : (world.state.processes[process]!.state as ClientState | null);
       const first = state?.refused.find(({ kind }) => kind === 'NOREPLICAS');
-      if (first !== undefined && first.firstUs < this.#us) {
+      if (first !== undefined && first.firstUs < this.#firstUs) {
         findings.violate(`${name} hears -NOREPLICAS although no server refuses writes`);
       }
     }
@@ -82,16 +88,16 @@ export const refusedForAReason: Property = {
     const findings = new Findings();
     const first = new FirstRefusal(context);
     return {
-      announced(announcement) {
-        first.heard(announcement);
-        if (announcement.event === 'writes-refused') judgeRefusal(context, announcement, findings);
+      announced(simEvent) {
+        first.onEvent(simEvent);
+        if (simEvent.event === 'writes-refused') checkRefusal(context, simEvent, findings);
       },
       end() {
         for (const { process, state } of servers(context.cluster)) {
           if (state.fenced && state.config.replicaof !== null)
             findings.violate(`${process.name} refuses writes for want of replicas, and is one`);
         }
-        first.judge(findings);
+        first.checkClients(findings);
         return findings.verdict();
       },
     };

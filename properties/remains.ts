@@ -1,11 +1,11 @@
-/** What is left of a cluster, as numbers that two equal runs share. */
+/** Reduces the state of a cluster to a list of numbers that is the same for identical runs. */
 import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
 import { sentinels, servers } from './look.ts';
 
-function acknowledgedBy(cluster: Cluster): number[] {
+function clientNumbers(cluster: Cluster): number[] {
   return cluster.scenario.clients.flatMap(({ name }) => {
     const process = cluster.processByName.get(name);
     const state = process === undefined ? null : cluster.world.state.processes[process]!.state;
@@ -28,13 +28,16 @@ function sentinelNumbers({ currentEpoch, masterIds, instances, previousTimeUs }:
   ];
 }
 
-/** Everything that counts on the way: random streams, lives, offsets, epochs, acknowledgements. */
+/**
+ * Fingerprint of the state that accumulates during a run: random streams, incarnations, offsets, epochs and
+ * acknowledgements.
+ */
 export function remainsOf(cluster: Cluster): number[] {
   const { processes } = cluster.world.state;
   return [
     ...processes.flatMap(({ incarnation, wakeAtUs }) => [incarnation, wakeAtUs]),
     ...servers(cluster).flatMap(({ state }) => serverNumbers(state)),
     ...sentinels(cluster).flatMap(({ state }) => sentinelNumbers(state)),
-    ...acknowledgedBy(cluster),
+    ...clientNumbers(cluster),
   ];
 }

@@ -1,4 +1,4 @@
-/** What a server brings along when it is started again: its role, and its data. */
+/** Properties of Redis server restarts: a server keeps its role and its persisted data. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { Keyspace } from '../models/redis/keyspace.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
@@ -8,34 +8,41 @@ import { type CheckContext, type Checker, Findings, type Property } from './prop
 
 type ReplicaOf = RedisState['config']['replicaof'];
 
-const textOf = (replicaof: ReplicaOf) => (replicaof === null ? 'a master' : `a replica of ${replicaof.host}`);
+const formatRole = (replicaof: ReplicaOf) =>
+  replicaof === null ? 'a master' : `a replica of ${replicaof.host}`;
 
-function isSame(one: ReplicaOf, other: ReplicaOf): boolean {
+function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
   return one?.host === other?.host && one?.port === other?.port;
 }
 
-/** Servers whose file may not say what they are: an operator told them, or their disk was full. */
-function unwritten({ timeline }: Scenario) {
+/**
+ * Targets whose config file may not match their role, because an operator sent REPLICAOF or the disk was
+ * full.
+ */
+function targetsWithUnsavedRole({ timeline }: Scenario) {
   return timeline.flatMap(({ verb }) => {
     if (verb.do === 'disk') return [verb.target];
-    const isRole = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
-    return isRole ? [verb.target] : [];
+    const isRoleChange = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
+    return isRoleChange ? [verb.target] : [];
   });
 }
 
 function roleChecker(context: CheckContext): Checker {
   const { scenario } = context.cluster;
   const findings = new Findings();
-  const isUnknown = aimedAt(context, unwritten(scenario));
-  const judge = ({ process, node, before, after }: Restart) => {
-    const isWritten = before.configFile === 'writable';
-    if (isWritten && isUnknown(node)) return;
+  const mayHaveUnsavedRole = aimedAt(context, targetsWithUnsavedRole(scenario));
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const isWritable = before.configFile === 'writable';
+    if (isWritable && mayHaveUnsavedRole(node)) return;
     findings.witness();
-    const file = isWritten ? before.config.replicaof : scenario.deployment.redis[process]!.config.replicaof;
+    const expectedRole = isWritable
+      ? before.config.replicaof
+      : scenario.deployment.redis[process]!.config.replicaof;
     const role = after.config.replicaof;
-    if (!isSame(role, file)) findings.violate(`${node} comes back as ${textOf(role)}, not ${textOf(file)}`);
+    if (!isSameRole(role, expectedRole))
+      findings.violate(`${node} comes back as ${formatRole(role)}, not ${formatRole(expectedRole)}`);
   };
-  return { announced: restartsOf(context, judge), end: () => findings.verdict() };
+  return { announced: restartsOf(context, checkRestart), end: () => findings.verdict() };
 }
 
 export const restartKeepsTheRole: Property = {
@@ -54,93 +61,102 @@ export const restartKeepsTheRole: Property = {
   begin: roleChecker,
 };
 
-/** A data set by its size: writes come one after the other, so a smaller one is the beginning of a greater one. */
-interface Size {
+/** Size of a data set. Writes are sequential, so a smaller data set is a prefix of a larger one. */
+interface DataSize {
   readonly keys: number;
   readonly populated: number;
 }
 
-const NOTHING: Size = { keys: 0, populated: 0 };
+const EMPTY: DataSize = { keys: 0, populated: 0 };
 
-const sizeOf = ({ map, populatedKeys }: Keyspace): Size => ({ keys: map.size, populated: populatedKeys });
+const sizeOf = ({ map, populatedKeys }: Keyspace): DataSize => ({ keys: map.size, populated: populatedKeys });
 
-/** How long before a power loss a write must have been made, at the least, to have been synced (R-AOF-3). */
-const SYNCED_SEC = 2;
+/** Minimum age of a write at a power loss for it to be certainly fsynced (R-AOF-3). */
+const FSYNC_DELAY_SEC = 2;
 
-/** What the files of a server hold at least. */
-class Files {
-  /** The last RDB. */
-  #rdb: Size = NOTHING;
-  /** At the last look at which no child was writing. */
-  #idle: Size = NOTHING;
-  /** It had a place in a history at that look, which its next RDB is to have, too (R-RST-1). */
-  #hasPlace = false;
-  /** At the last looks of this life, a second apart, newest first. */
-  #looks: Size[] = [];
+/** Tracks a lower bound on the data in a server's RDB and AOF files. */
+class PersistedData {
+  /** Size of the last RDB file. */
+  #rdbSize: DataSize = EMPTY;
+  /** Size at the last probe at which no child process was writing. */
+  #idleSize: DataSize = EMPTY;
+  /**
+   * True if the server had a replication id and offset at the last probe without a child process. Its next
+   * RDB must then contain them (R-RST-1).
+   */
+  #hasPosition = false;
+  /** Sizes at the latest probes of this incarnation, one second apart, newest first. */
+  #recentSizes: DataSize[] = [];
   hasLostPower = false;
-  isClockSet = false;
+  wasClockSetBack = false;
 
-  look(state: RedisState): void {
+  probe(state: RedisState): void {
     if (state.load !== null) return;
     const size = sizeOf(state.keyspace);
     if (state.child === null) {
-      this.#idle = size;
-      this.#hasPlace = hasPlace(state);
+      this.#idleSize = size;
+      this.#hasPosition = hasReplicationPosition(state);
     }
-    // What the disk has refused is written later.
-    if (!state.persistence.aofWriteOk) this.#looks = [];
-    else if (this.#looks.unshift(size) > SYNCED_SEC + 1) this.#looks.pop();
+    // Data that the disk refused is written later, so the earlier sizes guarantee nothing.
+    if (!state.persistence.aofWriteOk) this.#recentSizes = [];
+    else if (this.#recentSizes.unshift(size) > FSYNC_DELAY_SEC + 1) this.#recentSizes.pop();
   }
 
-  /** The save began after the last look without a child. False when it lacks the place in the history. */
-  saved({ disk }: RedisState): boolean {
-    this.#rdb = this.#idle;
-    return !this.#hasPlace || (disk.rdb !== null && disk.rdb.repl !== null);
+  /**
+   * Records an RDB save, which began after the last probe without a child process. Returns false if the file
+   * lacks a replication id and offset that it should have.
+   */
+  recordSave({ disk }: RedisState): boolean {
+    this.#rdbSize = this.#idleSize;
+    return !this.#hasPosition || (disk.rdb !== null && disk.rdb.repl !== null);
   }
 
-  /** R-RDB-2: the received file becomes the RDB. */
-  replaced({ keyspace, config }: RedisState, diskWritable: boolean): void {
-    this.#idle = sizeOf(keyspace);
-    this.#rdb = diskWritable && config.replDisklessLoad === 'disabled' ? this.#idle : NOTHING;
-    this.#looks = [];
+  /** Records a full resync. R-RDB-2: the received file becomes the RDB file. */
+  recordFullResync({ keyspace, config }: RedisState, diskWritable: boolean): void {
+    this.#idleSize = sizeOf(keyspace);
+    this.#rdbSize = diskWritable && config.replDisklessLoad === 'disabled' ? this.#idleSize : EMPTY;
+    this.#recentSizes = [];
   }
 
-  /** An RDB is still there; what the server holds now may be more, by what clients wrote during the load. */
-  restarted({ keyspace, config }: RedisState, had: Size): void {
-    this.#idle = sizeOf(keyspace);
-    if (!config.appendonly) this.#rdb = had;
-    this.#looks = [];
-    this.#hasPlace = false;
+  /**
+   * Records a restart. The RDB file still holds `restoredSize`; the server may hold more, written by clients
+   * during the load.
+   */
+  recordRestart({ keyspace, config }: RedisState, restoredSize: DataSize): void {
+    this.#idleSize = sizeOf(keyspace);
+    if (!config.appendonly) this.#rdbSize = restoredSize;
+    this.#recentSizes = [];
+    this.#hasPosition = false;
     this.hasLostPower = false;
-    this.isClockSet = false;
+    this.wasClockSetBack = false;
   }
 
-  /** What the next life has at least. */
-  promised(before: RedisState, after: RedisState): Size {
-    // The files of a full sync are in between (R-AOF-6, R-FULL-8).
-    if (before.load !== null) return NOTHING;
-    if (after.config.appendonly) return this.#appended(before);
-    return isSavedAtTheEnd(before) ? sizeOf(before.keyspace) : this.#rdb;
+  /** The minimum data that the server must have after the restart. */
+  guaranteedSize(before: RedisState, after: RedisState): DataSize {
+    // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
+    if (before.load !== null) return EMPTY;
+    if (after.config.appendonly) return this.#guaranteedByAof(before);
+    return savedOnShutdown(before) ? sizeOf(before.keyspace) : this.#rdbSize;
   }
 
-  #appended({ config, persistence, keyspace }: RedisState): Size {
+  #guaranteedByAof({ config, persistence, keyspace }: RedisState): DataSize {
     const { aof, aofWriteOk } = persistence;
-    if (!config.appendonly || aof === 'wait-rewrite' || !aofWriteOk) return NOTHING;
+    if (!config.appendonly || aof === 'wait-rewrite' || !aofWriteOk) return EMPTY;
     if (!this.hasLostPower || config.appendfsync === 'always') return sizeOf(keyspace);
-    return config.appendfsync === 'everysec' && !this.isClockSet
-      ? (this.#looks[SYNCED_SEC] ?? NOTHING)
-      : NOTHING;
+    return config.appendfsync === 'everysec' && !this.wasClockSetBack
+      ? (this.#recentSizes[FSYNC_DELAY_SEC] ?? EMPTY)
+      : EMPTY;
   }
 }
 
-/** A master with a backlog, or a replica that is linked or was (R-RST-1). */
-function hasPlace({ config, link, backlog }: RedisState): boolean {
+/** True for a master with a backlog, or a replica with a backlog that is or was connected (R-RST-1). */
+function hasReplicationPosition({ config, link, backlog }: RedisState): boolean {
   if (backlog === null || config.replicaof === null) return backlog !== null;
   return link.phase === 'connected' || link.cached !== null;
 }
 
-/** It shut itself down, with a last save (R-SHUT-3). */
-function isSavedAtTheEnd({ exited, shutdown, config, persistence }: RedisState): boolean {
+/** True if the server shut down gracefully with a final save (R-SHUT-3). */
+function savedOnShutdown({ exited, shutdown, config, persistence }: RedisState): boolean {
   const { lastSaveOk, aofWriteOk } = persistence;
   return (
     exited &&
@@ -151,12 +167,16 @@ function isSavedAtTheEnd({ exited, shutdown, config, persistence }: RedisState):
   );
 }
 
-/** How many of the first keys are missing. */
-function missing({ map, populatedKeys }: Keyspace, expected: Keyspace, { keys, populated }: Size): number {
+/** Counts how many of the first keys of `expected`, up to the given size, are missing. */
+function countMissingKeys(
+  { map, populatedKeys }: Keyspace,
+  expected: Keyspace,
+  { keys, populated }: DataSize,
+): number {
   let count = Math.max(0, populated - populatedKeys);
-  let left = keys;
+  let remaining = keys;
   for (const key of expected.map.keys()) {
-    if (left-- <= 0) break;
+    if (remaining-- <= 0) break;
     if (!map.has(key)) count++;
   }
   return count;
@@ -171,44 +191,46 @@ function dataChecker(context: CheckContext): Checker {
     context,
     cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
   );
-  const files = redis.map(() => new Files());
-  const offsets = machines.map(({ clockOffsetUs }) => clockOffsetUs);
-  const judge = ({ process, node, before, after }: Restart) => {
-    const own = files[process]!;
-    const size = own.promised(before, after);
-    own.restarted(after, size);
+  const persisted = redis.map(() => new PersistedData());
+  const clockOffsetsUs = machines.map(({ clockOffsetUs }) => clockOffsetUs);
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const data = persisted[process]!;
+    const size = data.guaranteedSize(before, after);
+    data.recordRestart(after, size);
     if (isRestored(node) || size.keys + size.populated === 0) return;
     findings.witness();
-    const gone = missing(after.keyspace, before.keyspace, size);
-    if (gone > 0) findings.violate(`${node} comes back without ${gone} keys that were on its disk`);
+    const missingCount = countMissingKeys(after.keyspace, before.keyspace, size);
+    if (missingCount > 0)
+      findings.violate(`${node} comes back without ${missingCount} keys that were on its disk`);
   };
-  const restarted = restartsOf(context, judge);
+  const onReady = restartsOf(context, checkRestart);
   return {
-    announced(announcement) {
-      const { event, process, node } = announcement;
+    announced(simEvent) {
+      const { event, process, node } = simEvent;
       if (event === 'ready') {
-        restarted(announcement);
+        onReady(simEvent);
         return;
       }
       const { state, machine } = processes[process]!;
-      const own = files[process]!;
+      const data = persisted[process]!;
       if (event === 'full-resync-done') {
-        own.replaced(state as RedisState, machines[machine]!.diskWritable);
-      } else if (!own.saved(state as RedisState)) {
+        data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
+      } else if (!data.recordSave(state as RedisState)) {
         findings.violate(`${node} saves its data without its place in the history`);
       }
     },
     probed() {
-      eachServer(cluster, (state, _process, index) => files[index]!.look(state));
+      eachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
     },
     acted() {
       for (let process = 0; process < redis.length; process++) {
         const { machine } = processes[process]!;
-        if (network.off[machine] === true) files[process]!.hasLostPower = true;
-        if (machines[machine]!.clockOffsetUs < offsets[machine]!) files[process]!.isClockSet = true;
+        if (network.off[machine] === true) persisted[process]!.hasLostPower = true;
+        if (machines[machine]!.clockOffsetUs < clockOffsetsUs[machine]!)
+          persisted[process]!.wasClockSetBack = true;
       }
       machines.forEach(({ clockOffsetUs }, machine) => {
-        offsets[machine] = clockOffsetUs;
+        clockOffsetsUs[machine] = clockOffsetUs;
       });
     },
     end: () => findings.verdict(),

@@ -1,43 +1,49 @@
-/** One line of numbers for one history: who is at the same place of it holds the same data. */
+/** Property: servers with the same replication id and offset hold the same data. */
 import { createStream, drawBelow } from '../models/random.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import { type Keyspace, keyspaceSize } from '../models/redis/keyspace.ts';
 import { eachServer } from './look.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
-/** Comparing whole data sets is dear: once in a run, at an instant drawn from the seed, and at its end. Sizes: every other probe. */
-const EVERY = 2;
+/**
+ * Key counts are compared at every second probe. Comparing all data is expensive, so that happens only at one
+ * random instant and at the end.
+ */
+const PROBES_PER_SIZE_CHECK = 2;
 
-/** What two data sets do not share; null: nothing was found. */
-type Compare = (one: Keyspace, other: Keyspace) => string | null;
+/** Describes a difference between two data sets. Returns null if it finds none. */
+type KeyspaceDiff = (one: Keyspace, other: Keyspace) => string | null;
 
-function otherSize(one: Keyspace, other: Keyspace): string | null {
-  const [here, there] = [keyspaceSize(one), keyspaceSize(other)];
-  return here === there ? null : `${here} keys on one, ${there} on the other`;
+function sizeDifference(one: Keyspace, other: Keyspace): string | null {
+  const [oneCount, otherCount] = [keyspaceSize(one), keyspaceSize(other)];
+  return oneCount === otherCount ? null : `${oneCount} keys on one, ${otherCount} on the other`;
 }
 
-/** A key that one of two data sets lacks, or holds with another value. */
-function otherData(one: Keyspace, other: Keyspace): string | null {
-  const sizes = otherSize(one, other);
-  // Snapshots share their map with the data set until it is written to.
-  if (sizes !== null || one.map === other.map) return sizes;
+/** Describes a difference in size, or a key that is missing or has a different value. */
+function dataDifference(one: Keyspace, other: Keyspace): string | null {
+  const sizeMismatch = sizeDifference(one, other);
+  // A snapshot shares its map with the data set until the next write.
+  if (sizeMismatch !== null || one.map === other.map) return sizeMismatch;
   for (const [key, value] of one.map) if (other.map.get(key) !== value) return `another value of ${key}`;
   return null;
 }
 
-function compare({ cluster }: CheckContext, difference: Compare, findings: Findings): void {
-  const seen: RedisState[] = [];
+function compareServers({ cluster }: CheckContext, diff: KeyspaceDiff, findings: Findings): void {
+  const states: RedisState[] = [];
   const names: string[] = [];
   eachServer(cluster, (state, { name }) => {
     if (state.load !== null) return;
-    const known = seen.findIndex(({ offset, replId }) => offset === state.offset && replId === state.replId);
-    if (known >= 0) {
+    const matchIndex = states.findIndex(
+      ({ offset, replId }) => offset === state.offset && replId === state.replId,
+    );
+    if (matchIndex >= 0) {
       findings.witness();
-      const found = difference(seen[known]!.keyspace, state.keyspace);
-      const place = `${state.replId} ${state.offset}`;
-      if (found !== null) findings.violate(`${names[known]} and ${name} are both at ${place}: ${found}`);
+      const mismatch = diff(states[matchIndex]!.keyspace, state.keyspace);
+      const position = `${state.replId} ${state.offset}`;
+      if (mismatch !== null)
+        findings.violate(`${names[matchIndex]} and ${name} are both at ${position}: ${mismatch}`);
     }
-    seen.push(state);
+    states.push(state);
     names.push(name);
   });
 }
@@ -60,16 +66,16 @@ export const sameDataAtTheSameOffset: Property = {
     const { seed, zeroUs, lookAt, cluster } = context;
     const random = createStream(seed, 'properties/same-data');
     lookAt(zeroUs + drawBelow(random, cluster.scenario.durationUs), () =>
-      compare(context, otherData, findings),
+      compareServers(context, dataDifference, findings),
     );
     let probes = 0;
     return {
       announced() {},
       probed() {
-        if (probes++ % EVERY === 0) compare(context, otherSize, findings);
+        if (probes++ % PROBES_PER_SIZE_CHECK === 0) compareServers(context, sizeDifference, findings);
       },
       end() {
-        compare(context, otherData, findings);
+        compareServers(context, dataDifference, findings);
         return findings.verdict();
       },
     };

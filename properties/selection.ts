@@ -1,17 +1,20 @@
-/** Which replica is promoted (section 12), decided a second time from the leader's own view. */
+/**
+ * Property: the leader promotes the best replica. Recomputes the selection from the leader's own view
+ * (S-SELECT-1..4).
+ */
 import { O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { type Instance, linkOf } from '../models/sentinel/state.ts';
 import { entries, type Speaker, speakerOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
 
-/** Everything that speaks against a replica (S-SELECT-2). */
-function faultsOf({ state, master, wallUs }: Speaker, replica: Instance): string[] {
+/** Lists the reasons why a replica is not eligible for promotion (S-SELECT-2). */
+function disqualifications({ state, master, wallUs }: Speaker, replica: Instance): string[] {
   const { periods } = state;
   const link = linkOf(state, replica);
   const masterDown = (master.flags & S_DOWN) !== 0;
   const infoLimitMs = masterDown ? 5 * periods.pingMs : 3 * periods.infoMs;
   const downForMs = masterDown ? (wallUs - master.sDownSinceUs) / 1000 : 0;
-  const faults: [boolean, string][] = [
+  const reasons: [boolean, string][] = [
     [(replica.flags & (S_DOWN | O_DOWN)) !== 0, 'down'],
     [link.disconnected, 'disconnected'],
     [wallUs - link.lastAvailUs > 5000 * periods.pingMs, 'silent'],
@@ -19,11 +22,11 @@ function faultsOf({ state, master, wallUs }: Speaker, replica: Instance): string
     [wallUs - replica.infoRefreshUs > 1000 * infoLimitMs, 'with old INFO'],
     [replica.masterLinkDownMs > downForMs + 10 * master.downAfterMs, 'cut off for too long'],
   ];
-  return faults.filter(([applies]) => applies).map(([, name]) => name);
+  return reasons.filter(([applies]) => applies).map(([, name]) => name);
 }
 
-/** True when `a` comes before `b` (S-SELECT-3); an unknown run id comes last. */
-function comesBefore(a: Instance, b: Instance): boolean {
+/** True if `a` ranks before `b` (S-SELECT-3). An unknown run id ranks last. */
+function ranksBefore(a: Instance, b: Instance): boolean {
   if (a.slavePriority !== b.slavePriority) return a.slavePriority < b.slavePriority;
   if (a.slaveReplOffset !== b.slaveReplOffset) return a.slaveReplOffset > b.slaveReplOffset;
   if (a.runId === '' || b.runId === '') return a.runId !== '' && b.runId === '';
@@ -45,24 +48,23 @@ export const bestReplica: Property = {
   begin({ cluster }) {
     const findings = new Findings();
     return {
-      announced(announcement) {
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const [, name] = announcement.message.split(' ');
-        const replicas = entries(speaker.state, speaker.master.replicaIds);
+      announced(simEvent) {
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const [, name] = simEvent.message.split(' ');
+        const replicas = entries(emitter.state, emitter.master.replicaIds);
         const chosen = replicas.find((replica) => replica.name === name);
         if (chosen === undefined) {
-          findings.violate(`${announcement.node} chooses ${name}, which it does not know`);
+          findings.violate(`${simEvent.node} chooses ${name}, which it does not know`);
           return;
         }
         findings.witness();
-        const faults = faultsOf(speaker, chosen);
-        if (faults.length > 0) findings.violate(`${announcement.node} chooses ${name}, ${faults.join(', ')}`);
+        const reasons = disqualifications(emitter, chosen);
+        if (reasons.length > 0) findings.violate(`${simEvent.node} chooses ${name}, ${reasons.join(', ')}`);
         const better = replicas.find(
-          (replica) => faultsOf(speaker, replica).length === 0 && comesBefore(replica, chosen),
+          (replica) => disqualifications(emitter, replica).length === 0 && ranksBefore(replica, chosen),
         );
-        if (better !== undefined)
-          findings.violate(`${announcement.node} chooses ${name} before ${better.name}`);
+        if (better !== undefined) findings.violate(`${simEvent.node} chooses ${name} before ${better.name}`);
       },
       end: () => findings.verdict(),
     };

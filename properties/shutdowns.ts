@@ -1,14 +1,17 @@
-/** How a server ends that is told to: not before its replicas have everything. */
+/** Property: a server that is asked to shut down first waits for its replicas to catch up. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { wallOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
-/** A shutdown under way. */
-interface Begun {
-  /** By the wall clock of the server. */
+/** A shutdown in progress. */
+interface PendingShutdown {
+  /** Start of the shutdown or of its wait, by the server's wall clock. */
   readonly wallUs: number;
-  /** Keys of a master that takes no more writes; null: it is none, or does not wait. */
+  /**
+   * Key count of a master when it stopped accepting writes. Null if the server is a replica or is not
+   * waiting.
+   */
   readonly keys: number | null;
 }
 
@@ -16,48 +19,52 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
   const { processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
-  const begun = new Map<number, Begun>();
-  const compare = (process: number, { keys }: Begun) => {
+  const pendingShutdowns = new Map<number, PendingShutdown>();
+  const checkNoNewWrites = (process: number, { keys }: PendingShutdown) => {
     const { name, state } = processes[process]!;
     if (keys === null || state === null) return;
-    const taken = (state as RedisState).keyspace.map.size - keys;
-    if (taken > 0) findings.violate(`${name} took ${taken} writes while it shut down`);
+    const acceptedWrites = (state as RedisState).keyspace.map.size - keys;
+    if (acceptedWrites > 0) findings.violate(`${name} took ${acceptedWrites} writes while it shut down`);
   };
-  const judge = (announcement: SimulationEvent, since: Begun) => {
-    const { process, node } = announcement;
+  const checkExit = (simEvent: SimulationEvent, pending: PendingShutdown) => {
+    const { process, node } = simEvent;
     const { shutdown, config, load, replicas, offset } = processes[process]!.state as RedisState;
-    compare(process, since);
+    checkNoNewWrites(process, pending);
     if (shutdown.now || load !== null || replicas.length === 0) return;
     findings.witness();
-    const behind = replicas.filter(({ ackOffset }) => ackOffset !== offset).length;
-    if (behind > 0 && wallOf(cluster, announcement) - since.wallUs < config.shutdownTimeoutSec * 1_000_000) {
-      findings.violate(`${node} ends before ${behind} of its replicas have everything`);
+    const laggingCount = replicas.filter(({ ackOffset }) => ackOffset !== offset).length;
+    if (
+      laggingCount > 0 &&
+      wallOf(cluster, simEvent) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
+    ) {
+      findings.violate(`${node} ends before ${laggingCount} of its replicas have everything`);
     }
   };
   return {
-    announced(announcement) {
-      const { event, process, message } = announcement;
-      // Sentinels shut down, too.
+    announced(simEvent) {
+      const { event, process, message } = simEvent;
+      // Sentinels emit shutdown events too.
       if (process >= redis.length) return;
-      const since = begun.get(process);
-      const wallUs = wallOf(cluster, announcement);
+      const pending = pendingShutdowns.get(process);
+      const wallUs = wallOf(cluster, simEvent);
       if (event === 'shutdown-requested') {
-        begun.set(process, { wallUs, keys: null });
+        pendingShutdowns.set(process, { wallUs, keys: null });
       } else if (event === 'shutdown-waits') {
         const { config, keyspace } = processes[process]!.state as RedisState;
-        begun.set(process, { wallUs, keys: config.replicaof === null ? keyspace.map.size : null });
+        pendingShutdowns.set(process, { wallUs, keys: config.replicaof === null ? keyspace.map.size : null });
       } else {
-        // Any other status is no shutdown: R-RDB-3 ends a replica that cannot write.
-        if (event === 'exited' && message === '0' && since !== undefined) judge(announcement, since);
-        begun.delete(process);
+        // A non-zero exit status is not a graceful shutdown: a replica that cannot write to disk aborts
+        // (R-RDB-3).
+        if (event === 'exited' && message === '0' && pending !== undefined) checkExit(simEvent, pending);
+        pendingShutdowns.delete(process);
       }
     },
     probed() {
-      for (const [process, since] of begun) {
+      for (const [process, pending] of pendingShutdowns) {
         const state = processes[process]!.state as RedisState | null;
-        // SHUTDOWN ABORT says nothing.
-        if (state?.shutdown.phase === 'none') begun.delete(process);
-        else compare(process, since);
+        // SHUTDOWN ABORT emits no event.
+        if (state?.shutdown.phase === 'none') pendingShutdowns.delete(process);
+        else checkNoNewWrites(process, pending);
       }
     },
     end: () => findings.verdict(),

@@ -1,4 +1,7 @@
-/** How soon the silence of an instance is noticed, by one Sentinel and by enough of them (sections 6 and 7). */
+/**
+ * Properties of failure detection: how soon an unresponsive instance is marked SDOWN (S-SDOWN-5) and ODOWN
+ * (S-ODOWN-1).
+ */
 import { MASTER, MASTER_REBOOT, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { pingPeriodMs } from '../models/sentinel/pacing.ts';
 import { type Instance, linkOf, masterByName, type SentinelState } from '../models/sentinel/state.ts';
@@ -22,11 +25,11 @@ export const sdownWithin: Property = {
   begin({ cluster }) {
     const findings = new Findings();
     return {
-      announced(announcement) {
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const { state, master, wallUs } = speaker;
-        const [, name] = announcement.message.split(' ');
+      announced(simEvent) {
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const { state, master, wallUs } = emitter;
+        const [, name] = simEvent.message.split(' ');
         const instance = [master, ...entries(state, [...master.replicaIds, ...master.sentinelIds])].find(
           (each) => each.name === name,
         );
@@ -34,7 +37,7 @@ export const sdownWithin: Property = {
         const { actPingUs, disconnected, lastAvailUs } = linkOf(state, instance);
         const silentUs = wallUs - (actPingUs !== 0 ? actPingUs : disconnected ? lastAvailUs : wallUs);
         const downAfterUs = instance.downAfterMs * 1000;
-        const text = `${announcement.node}: ${name} is down`;
+        const text = `${simEvent.node}: ${name} is down`;
         if (silentUs <= downAfterUs) findings.violate(`${text} after ${moment(silentUs / 1000)}`);
         else findings.within(silentUs, downAfterUs + TICK_US, text);
       },
@@ -43,29 +46,32 @@ export const sdownWithin: Property = {
   },
 };
 
-/** Conditions 2 and 3 of S-SDOWN-5. */
+/** True for a master that reports the replica role or is rebooting: conditions 2 and 3 of S-SDOWN-5. */
 function isDownByRole({ flags, roleReported }: Instance): boolean {
   return (flags & MASTER) !== 0 && (roleReported !== MASTER || (flags & MASTER_REBOOT) !== 0);
 }
 
-type Watcher = ReturnType<typeof sentinels>[number];
+type RunningSentinel = ReturnType<typeof sentinels>[number];
 
-/** For how long the process of an instance has been dead, and the Sentinel without a sign of life; 0: it lives. */
-function deadForUs(cluster: Cluster, { process, state }: Watcher, instance: Instance): number {
+/**
+ * How long the instance's process has been down with no valid reply seen by the Sentinel. 0 if the process is
+ * not down.
+ */
+function deadForUs(cluster: Cluster, { process, state }: RunningSentinel, instance: Instance): number {
   const { processes, nowUs } = cluster.world.state;
-  const dead = processes[processBehind(cluster, instance, process.name)];
-  if (dead?.status !== 'down') return 0;
+  const target = processes[processBehind(cluster, instance, process.name)];
+  if (target?.status !== 'down') return 0;
   return Math.min(
-    nowUs - dead.stoppedAtUs,
+    nowUs - target.stoppedAtUs,
     wallAt(cluster, process, nowUs) - linkOf(state, instance).lastAvailUs,
   );
 }
 
-const NOTICE_TICKS = 2;
+const DETECTION_TICKS = 2;
 
-/** How soon a Sentinel holds a dead instance for down. */
-function noticeUs(state: SentinelState, instance: Instance): number {
-  return 1000 * (instance.downAfterMs + pingPeriodMs(state, instance)) + NOTICE_TICKS * TICK_US;
+/** Maximum time until a Sentinel marks a dead instance as SDOWN. */
+function detectionLimitUs(state: SentinelState, instance: Instance): number {
+  return 1000 * (instance.downAfterMs + pingPeriodMs(state, instance)) + DETECTION_TICKS * TICK_US;
 }
 
 export const deadAreDown: Property = {
@@ -74,7 +80,7 @@ export const deadAreDown: Property = {
   arena: 'calm',
   assumptions: ['looked at once a second'],
   parameters: ['down-after-milliseconds'],
-  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + ${NOTICE_TICKS} × ${A_TICK}`,
+  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + ${DETECTION_TICKS} × ${A_TICK}`,
   witness: 'somebody was dead, and down for a Sentinel',
   rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-SDOWN-5', 'S-PERIOD-5', 'S-PING-1'],
   holds: true,
@@ -84,10 +90,13 @@ export const deadAreDown: Property = {
     return {
       announced() {},
       probed() {
-        for (const watcher of sentinels(cluster)) {
-          const { process, state } = watcher;
+        for (const sentinel of sentinels(cluster)) {
+          const { process, state } = sentinel;
           for (const instance of state.instances) {
-            if (instance === null || deadForUs(cluster, watcher, instance) <= noticeUs(state, instance))
+            if (
+              instance === null ||
+              deadForUs(cluster, sentinel, instance) <= detectionLimitUs(state, instance)
+            )
               continue;
             findings.witness();
             if ((instance.flags & S_DOWN) === 0)
@@ -100,8 +109,8 @@ export const deadAreDown: Property = {
   },
 };
 
-/** Long enough to have asked twice, and to have been answered (S-ASK-4). */
-const ASKED_US = 2_000_000;
+/** Long enough for a Sentinel to ask its peers twice and get the replies (S-ASK-4). */
+const AGREEMENT_US = 2_000_000;
 
 export const odownWithin: Property = {
   name: 'odown-within',
@@ -117,33 +126,33 @@ export const odownWithin: Property = {
   hears: ['+odown'],
   begin({ cluster }) {
     const findings = new Findings();
-    const hasLost = (watcher: Watcher, master: Instance) =>
-      deadForUs(cluster, watcher, master) > noticeUs(watcher.state, master) + ASKED_US;
-    const isConnected = ({ process, state }: Watcher, master: Instance, { myId }: SentinelState) =>
+    const mustHaveDetected = (sentinel: RunningSentinel, master: Instance) =>
+      deadForUs(cluster, sentinel, master) > detectionLimitUs(sentinel.state, master) + AGREEMENT_US;
+    const isConnected = ({ process, state }: RunningSentinel, master: Instance, { myId }: SentinelState) =>
       entries(state, master.sentinelIds).some((entry) => {
         const { disconnected, ccConnUs } = linkOf(state, entry);
-        const forUs = wallAt(cluster, process, cluster.world.nowUs) - ccConnUs;
-        return entry.runId === myId && !disconnected && forUs > ASKED_US;
+        const connectedUs = wallAt(cluster, process, cluster.world.nowUs) - ccConnUs;
+        return entry.runId === myId && !disconnected && connectedUs > AGREEMENT_US;
       });
-    const judge = (watcher: Watcher, master: Instance, all: readonly Watcher[]) => {
+    const checkOdown = (sentinel: RunningSentinel, master: Instance, all: readonly RunningSentinel[]) => {
       const agreeing = all.filter((other) => {
         const record = masterByName(other.state, master.name);
-        const isSame = record?.address.ip === master.address.ip;
-        return isSame && hasLost(other, record!) && isConnected(watcher, master, other.state);
+        const isSameMaster = record?.address.ip === master.address.ip;
+        return isSameMaster && mustHaveDetected(other, record!) && isConnected(sentinel, master, other.state);
       });
       if (agreeing.length + 1 < master.quorum) return;
       findings.witness();
       if ((master.flags & O_DOWN) === 0)
-        findings.violate(`${master.name} is not down beyond doubt for ${watcher.process.name}`);
+        findings.violate(`${master.name} is not down beyond doubt for ${sentinel.process.name}`);
     };
     return {
-      // Had it not come, there would be no failover, and the next look would tell.
+      // Only a witness: a missing +odown means no failover, which a later probe detects.
       announced: () => findings.witness(),
       probed() {
         const all = sentinels(cluster);
-        for (const watcher of all) {
-          for (const master of entries(watcher.state, watcher.state.masterIds)) {
-            if (hasLost(watcher, master)) judge(watcher, master, all);
+        for (const sentinel of all) {
+          for (const master of entries(sentinel.state, sentinel.state.masterIds)) {
+            if (mustHaveDetected(sentinel, master)) checkOdown(sentinel, master, all);
           }
         }
       },

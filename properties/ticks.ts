@@ -1,5 +1,10 @@
-/** How much later than due a Sentinel may act: its next tick, and the fsyncs on the way. */
+/**
+ * Tolerance for how late a Sentinel may act: the wait for its next timer tick, plus any fsyncs in between.
+ */
 
-/** An interval of at most 100 ms (S-TIMER-2), counted from the end of a tick that may have waited for the disk (S-TIMER-3). */
+/**
+ * Longest time between ticks: an interval of at most 100 ms (S-TIMER-2), counted from the end of a tick that
+ * may have waited for the disk (S-TIMER-3).
+ */
 export const TICK_US = 150_000;
 export const A_TICK = 'a tick (0.15 s)';

@@ -1,4 +1,4 @@
-/** When TILT begins, and how long it lasts (section 1.3). */
+/** Properties of TILT mode: when it begins and how long it lasts (S-TILT-1..3). */
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Touch } from './interference.ts';
 import { isAlive, lifeOfSpeaker, sentinelOf, wallOf } from './look.ts';
@@ -19,26 +19,28 @@ export const tiltLasts: Property = {
   hears: ['+tilt', '-tilt', '-monitor'],
   begin({ cluster, interference, lookAt }) {
     const findings = new Findings();
-    /** Life → when the last anomaly was, by the wall clock. */
-    const anomalies = new Map<number, number>();
+    /** Wall-clock time of the last `+tilt`, by Sentinel incarnation. */
+    const lastTiltUs = new Map<number, number>();
     return {
-      announced(announcement) {
-        const { event, process, atUs, node } = announcement;
-        const life = lifeOfSpeaker(cluster, announcement);
-        const wallUs = wallOf(cluster, announcement);
-        const periodUs = 1000 * (sentinelOf(cluster, announcement)?.periods.tiltPeriodMs ?? 0);
-        const sinceUs = anomalies.get(life);
+      announced(simEvent) {
+        const { event, process, atUs, node } = simEvent;
+        const incarnationId = lifeOfSpeaker(cluster, simEvent);
+        const wallUs = wallOf(cluster, simEvent);
+        const periodUs = 1000 * (sentinelOf(cluster, simEvent)?.periods.tiltPeriodMs ?? 0);
+        const sinceUs = lastTiltUs.get(incarnationId);
         if (event === '-tilt' && sinceUs !== undefined)
           findings.noSooner(wallUs - sinceUs, periodUs, `TILT of ${node}`);
-        // Without a master nothing asks whether TILT is over.
+        // `-monitor` also cancels the check: a Sentinel without masters never tests whether TILT is over.
         if (event !== '+tilt') {
-          anomalies.delete(life);
+          lastTiltUs.delete(incarnationId);
           return;
         }
-        anomalies.set(life, wallUs);
+        lastTiltUs.set(incarnationId, wallUs);
         lookAt(atUs + periodUs + TICK_US + 1, () => {
-          const isLeftAlone = isAlive(cluster, process, life) && interference.isFreeSince(process, atUs);
-          if (isLeftAlone && anomalies.get(life) === wallUs) findings.violate(`TILT of ${node} does not end`);
+          const isUndisturbed =
+            isAlive(cluster, process, incarnationId) && interference.isFreeSince(process, atUs);
+          if (isUndisturbed && lastTiltUs.get(incarnationId) === wallUs)
+            findings.violate(`TILT of ${node} does not end`);
         });
       },
       end: () => findings.verdict(),
@@ -46,52 +48,55 @@ export const tiltLasts: Property = {
   },
 };
 
-/** S-TIMER-2, S-TIMER-6: what a tick must notice, where nothing else was done within a tick that may have cancelled it out. */
-function isAnomaly([now, before, former]: readonly Touch[], triggerUs: number): boolean {
-  if (now === undefined || before === undefined || now.status !== 'running') return false;
-  const jumpUs = now.clockOffsetUs - before.clockOffsetUs;
-  const lastedUs = now.atUs - before.atUs;
-  if (before.status === 'running') return lastedUs > TICK_US && (jumpUs < -TICK_US || jumpUs > triggerUs);
-  const wasAlone = former !== undefined && before.atUs - former.atUs > TICK_US;
-  return before.status === 'stopped' && wasAlone && jumpUs === 0 && lastedUs > triggerUs;
+/**
+ * True if the latest change is a clock jump or pause that the next tick must detect (S-TIMER-2, S-TIMER-6).
+ * False if another change within one tick may have cancelled it out.
+ */
+function isAnomaly([latest, previous, oldest]: readonly Touch[], triggerUs: number): boolean {
+  if (latest === undefined || previous === undefined || latest.status !== 'running') return false;
+  const jumpUs = latest.clockOffsetUs - previous.clockOffsetUs;
+  const lastedUs = latest.atUs - previous.atUs;
+  if (previous.status === 'running') return lastedUs > TICK_US && (jumpUs < -TICK_US || jumpUs > triggerUs);
+  const wasUndisturbed = oldest !== undefined && previous.atUs - oldest.atUs > TICK_US;
+  return previous.status === 'stopped' && wasUndisturbed && jumpUs === 0 && lastedUs > triggerUs;
 }
 
-function entryChecker({ cluster, interference, lookAt }: CheckContext): Checker {
+function tiltEntryChecker({ cluster, interference, lookAt }: CheckContext): Checker {
   const findings = new Findings();
-  const entered = new Map<number, number>();
+  const enteredUs = new Map<number, number>();
   const { redis, sentinels } = cluster.scenario.deployment;
-  /** Several look-ups in a row stop a Sentinel for as long as a SIGSTOP. */
-  let areNamesSlow = false;
+  /** Several slow DNS lookups in a row block a Sentinel like a SIGSTOP, and can also cause TILT. */
+  let isDnsSlow = false;
   const expectTilt = (process: number, nowUs: number) => {
-    const life = lifeOfSpeaker(cluster, { process });
+    const incarnationId = lifeOfSpeaker(cluster, { process });
     lookAt(nowUs + TICK_US + 1, () => {
-      if (!isAlive(cluster, process, life) || !interference.isFreeSince(process, nowUs + 1)) return;
+      if (!isAlive(cluster, process, incarnationId) || !interference.isFreeSince(process, nowUs + 1)) return;
       findings.witness();
-      if ((entered.get(process) ?? 0) >= nowUs) return;
+      if ((enteredUs.get(process) ?? 0) >= nowUs) return;
       findings.violate(`${cluster.world.state.processes[process]!.name} does not enter TILT`);
     });
   };
   return {
-    announced(announcement) {
-      const { process, atUs, node } = announcement;
-      const state = sentinelOf(cluster, announcement);
+    announced(simEvent) {
+      const { process, atUs, node } = simEvent;
+      const state = sentinelOf(cluster, simEvent);
       if (state === null) return;
-      entered.set(process, atUs);
+      enteredUs.set(process, atUs);
       findings.witness();
       const sinceUs = atUs - 1000 * state.periods.tiltTriggerMs - TICK_US;
-      // What SIGCONT leads to comes before anybody could look.
+      // Deferred, because the `+tilt` caused by SIGCONT is emitted before the action is recorded.
       lookAt(atUs + 1, () => {
-        if (!areNamesSlow && interference.isFreeSince(process, sinceUs))
+        if (!isDnsSlow && interference.isFreeSince(process, sinceUs))
           findings.violate(`${node} enters TILT, undisturbed`);
       });
     },
     acted(nowUs) {
-      areNamesSlow ||= [...cluster.world.state.lostNames.values()].some((us) => us > 0);
+      isDnsSlow ||= [...cluster.world.state.lostNames.values()].some((us) => us > 0);
       for (let process = redis.length; process < redis.length + sentinels.length; process++) {
-        const touches = interference.lastTouches(process);
+        const changes = interference.lastTouches(process);
         const state = cluster.world.state.processes[process]!.state as SentinelState | null;
-        if (state === null || touches[0]!.atUs !== nowUs) continue;
-        if (isAnomaly(touches, 1000 * state.periods.tiltTriggerMs + TICK_US)) expectTilt(process, nowUs);
+        if (state === null || changes[0]!.atUs !== nowUs) continue;
+        if (isAnomaly(changes, 1000 * state.periods.tiltTriggerMs + TICK_US)) expectTilt(process, nowUs);
       }
     },
     end: () => findings.verdict(),
@@ -113,5 +118,5 @@ export const tiltForAReason: Property = {
   rules: ['S-TILT-1', 'S-TIMER-2', 'S-TIMER-6'],
   holds: true,
   hears: ['+tilt'],
-  begin: entryChecker,
+  begin: tiltEntryChecker,
 };

@@ -1,4 +1,7 @@
-/** How long the steps of a failover may take, by the Sentinel's own clock, and how soon they may happen again. */
+/**
+ * Timing properties of a failover, by the Sentinel's own clock: how long each step may take, and how soon a
+ * step or a retry may follow.
+ */
 import type { EventName } from '../models/events.ts';
 import { FAILOVER_IN_PROGRESS, S_DOWN } from '../models/sentinel/flags.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
@@ -23,23 +26,23 @@ import {
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 import { A_TICK, TICK_US } from './ticks.ts';
 
-/** What takes a failover from its Sentinel. */
-const TAKEN: readonly EventName[] = ['+switch-master', '+config-update-from'];
+/** Events after which a Sentinel's own failover is superseded by a new configuration. */
+const SUPERSEDING_EVENTS: readonly EventName[] = ['+switch-master', '+config-update-from'];
 
-function courseProperty(
+function deadlineProperty(
   property: Omit<Property, 'assumptions' | 'holds' | 'hears' | 'begin'>,
-  courses: readonly Course[],
+  deadlines: readonly Course[],
 ): Property {
   return {
     ...property,
     assumptions: ['its Sentinel is not stopped, nor its clock set, meanwhile'],
     holds: true,
-    hears: heardBy(courses),
-    begin: (context) => courseChecker(context, courses),
+    hears: heardBy(deadlines),
+    begin: (context) => courseChecker(context, deadlines),
   };
 }
 
-export const electionWithin = courseProperty(
+export const electionWithin = deadlineProperty(
   {
     name: 'election-within',
     statement: 'An attempt is elected or given up in time, unless its Sentinel votes for another meanwhile.',
@@ -53,7 +56,7 @@ export const electionWithin = courseProperty(
     {
       begins: '+try-failover',
       kept: ['+elected-leader', '-failover-abort-not-elected'],
-      voids: [...TAKEN, '+vote-for-leader'],
+      voids: [...SUPERSEDING_EVENTS, '+vote-for-leader'],
       limitUs: ({ state, master }) =>
         1000 * (Math.min(state.periods.electionTimeoutMs, master.failoverTimeoutMs) + MAX_DESYNC_MS),
     },
@@ -62,7 +65,7 @@ export const electionWithin = courseProperty(
 
 const failoverTimeoutUs = ({ master }: Speaker) => 1000 * master.failoverTimeoutMs;
 
-export const promotionWithin = courseProperty(
+export const promotionWithin = deadlineProperty(
   {
     name: 'promotion-within',
     statement:
@@ -77,19 +80,19 @@ export const promotionWithin = courseProperty(
     {
       begins: '+selected-slave',
       kept: ['+failover-state-wait-promotion', '-failover-abort-slave-timeout'],
-      voids: TAKEN,
+      voids: SUPERSEDING_EVENTS,
       limitUs: failoverTimeoutUs,
     },
     {
       begins: '+failover-state-wait-promotion',
       kept: ['+promoted-slave', '-failover-abort-slave-timeout'],
-      voids: TAKEN,
+      voids: SUPERSEDING_EVENTS,
       limitUs: failoverTimeoutUs,
     },
   ],
 );
 
-export const promotedSoon = courseProperty(
+export const promotedSoon = deadlineProperty(
   {
     name: 'promoted-soon',
     statement: 'A replica that was told to be a master, and is heard, is seen as one after its next INFO.',
@@ -103,25 +106,25 @@ export const promotedSoon = courseProperty(
     {
       begins: '+failover-state-wait-promotion',
       kept: ['+promoted-slave'],
-      voids: [...TAKEN, '-failover-abort-slave-timeout'],
+      voids: [...SUPERSEDING_EVENTS, '-failover-abort-slave-timeout'],
       isBrief: true,
-      limitUs: (speaker, { cluster }, { process }) => {
-        const { state, master } = speaker;
-        // Another leader would tell the replica to follow its own choice.
-        const leads = ({ state: each }: { state: SentinelState }) =>
+      limitUs: (emitter, { cluster }, { process }) => {
+        const { state, master } = emitter;
+        // A second leader would make the replica replicate from the one it chose itself.
+        const isFailingOver = ({ state: each }: { state: SentinelState }) =>
           ((masterByName(each, master.name)?.flags ?? 0) & FAILOVER_IN_PROGRESS) !== 0;
-        if (sentinels(cluster).filter(leads).length > 1) return null;
+        if (sentinels(cluster).filter(isFailingOver).length > 1) return null;
         const replica = state.instances[master.promotedSlaveId];
-        if (replica === undefined || replica === null || !hears(cluster, speaker, replica)) return null;
-        const tripUs = roundTripUs(cluster, process, processBehind(cluster, replica, speaker.node));
+        if (replica === undefined || replica === null || !hears(cluster, emitter, replica)) return null;
+        const tripUs = roundTripUs(cluster, process, processBehind(cluster, replica, emitter.node));
         const limitUs = 1000 * FAST_INFO_MS + TICK_US + 2 * tripUs;
-        return limitUs + TICK_US < failoverTimeoutUs(speaker) ? limitUs : null;
+        return limitUs + TICK_US < failoverTimeoutUs(emitter) ? limitUs : null;
       },
     },
   ],
 );
 
-export const switchWithin = courseProperty(
+export const switchWithin = deadlineProperty(
   {
     name: 'switch-within',
     statement:
@@ -136,12 +139,13 @@ export const switchWithin = courseProperty(
     {
       begins: '+promoted-slave',
       kept: ['+switch-master'],
-      // S-RECONF-8: while any instance of the record is down the promoted one may be it.
+      // S-RECONF-8: the failover stalls while the promoted replica is down, and any `+sdown` may refer to
+      // that replica.
       voids: ['+sdown', '+config-update-from'],
-      limitUs: (speaker) => {
-        const { state, master } = speaker;
-        const down = entries(state, master.replicaIds).some(({ flags }) => (flags & S_DOWN) !== 0);
-        return down ? null : failoverTimeoutUs(speaker) + (state.masterIds.length - 1) * TICK_US;
+      limitUs: (emitter) => {
+        const { state, master } = emitter;
+        const isReplicaDown = entries(state, master.replicaIds).some(({ flags }) => (flags & S_DOWN) !== 0);
+        return isReplicaDown ? null : failoverTimeoutUs(emitter) + (state.masterIds.length - 1) * TICK_US;
       },
     },
   ],
@@ -149,37 +153,40 @@ export const switchWithin = courseProperty(
 
 function retryChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
-  /** Life and master → when it last tried, or voted for another, and in which epoch it voted. */
+  /**
+   * By incarnation and master: the time of the last attempt or vote for another Sentinel, and the epoch of
+   * that vote.
+   */
   const starts = new Map<string, { readonly wallUs: number; readonly voted: number }>();
-  const vote = (announcement: SimulationEvent) => {
-    const state = sentinelOf(cluster, announcement)!;
-    if (isOwnVote(cluster, announcement)) return;
-    const { candidate, epoch } = parseVote(announcement.message);
-    // A vote names no master, but the record has changed.
+  const onVote = (simEvent: SimulationEvent) => {
+    const state = sentinelOf(cluster, simEvent)!;
+    if (isOwnVote(cluster, simEvent)) return;
+    const { candidate, epoch } = parseVote(simEvent.message);
+    // The vote event names no master, so find the master record that changed.
     for (const { name, leader, leaderEpoch } of entries(state, state.masterIds)) {
-      const key = `${lifeOfSpeaker(cluster, announcement)} ${name}`;
+      const key = `${lifeOfSpeaker(cluster, simEvent)} ${name}`;
       const isFresh = leader === candidate && leaderEpoch === epoch && starts.get(key)?.voted !== epoch;
-      if (isFresh) starts.set(key, { wallUs: wallOf(cluster, announcement), voted: epoch });
+      if (isFresh) starts.set(key, { wallUs: wallOf(cluster, simEvent), voted: epoch });
     }
   };
   return {
-    announced(announcement) {
-      if (announcement.event === '+vote-for-leader') {
-        vote(announcement);
+    announced(simEvent) {
+      if (simEvent.event === '+vote-for-leader') {
+        onVote(simEvent);
         return;
       }
-      const key = `${lifeOfSpeaker(cluster, announcement)} ${masterNamed(announcement)}`;
+      const key = `${lifeOfSpeaker(cluster, simEvent)} ${masterNamed(simEvent)}`;
       const before = starts.get(key);
-      const speaker = announcement.event === '+try-failover' ? speakerOf(cluster, announcement) : null;
-      if (speaker === null) {
+      const emitter = simEvent.event === '+try-failover' ? speakerOf(cluster, simEvent) : null;
+      if (emitter === null) {
         starts.delete(key);
         return;
       }
-      const { wallUs } = speaker;
+      const { wallUs } = emitter;
       starts.set(key, { wallUs, voted: before?.voted ?? 0 });
       if (before === undefined) return;
-      const limitUs = 2 * failoverTimeoutUs(speaker);
-      findings.noSooner(wallUs - before.wallUs, limitUs, `${announcement.node} tries again after`);
+      const limitUs = 2 * failoverTimeoutUs(emitter);
+      findings.noSooner(wallUs - before.wallUs, limitUs, `${simEvent.node} tries again after`);
     },
     end: () => findings.verdict(),
   };
@@ -202,10 +209,10 @@ export const retryDelay: Property = {
   begin: retryChecker,
 };
 
-/** The shortest interval of ticks: 1000 / 19 in whole milliseconds (S-TIMER-2). */
-const SHORTEST_TICK_US = 52_000;
+/** The shortest tick interval: 1000 / 19, in whole milliseconds (S-TIMER-2). */
+const MIN_TICK_US = 52_000;
 
-/** Each of these is reached a tick after the one before it. */
+/** Failover steps. Each comes at least one tick after the previous one. */
 const STEPS: readonly EventName[] = ['+elected-leader', '+selected-slave', '+failover-state-wait-promotion'];
 
 export const oneStepATick: Property = {
@@ -223,13 +230,13 @@ export const oneStepATick: Property = {
     const findings = new Findings();
     const last = new Map<string, { readonly step: number; readonly atUs: number }>();
     return {
-      announced(announcement) {
-        const step = STEPS.indexOf(announcement.event);
-        const key = `${lifeOfSpeaker(cluster, announcement)} ${masterNamed(announcement)}`;
+      announced(simEvent) {
+        const step = STEPS.indexOf(simEvent.event);
+        const key = `${lifeOfSpeaker(cluster, simEvent)} ${masterNamed(simEvent)}`;
         const before = last.get(key);
-        last.set(key, { step, atUs: announcement.atUs });
+        last.set(key, { step, atUs: simEvent.atUs });
         if (before === undefined || before.step !== step - 1) return;
-        findings.noSooner(announcement.atUs - before.atUs, SHORTEST_TICK_US, `${announcement.node} goes on`);
+        findings.noSooner(simEvent.atUs - before.atUs, MIN_TICK_US, `${simEvent.node} goes on`);
       },
       end: () => findings.verdict(),
     };

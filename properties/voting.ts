@@ -1,4 +1,4 @@
-/** Votes and epochs (sections 8 to 10). */
+/** Properties of votes, leader elections and epochs (S-VOTE-1..6, S-ELECT-2). */
 import type { EventName } from '../models/events.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Instance } from '../models/sentinel/state.ts';
@@ -11,8 +11,8 @@ interface Vote {
   readonly epoch: number;
 }
 
-/** The record that a vote has just changed, or null when none shows it. */
-function votedRecord(
+/** The master record that a vote has just changed. Undefined if no record shows the vote. */
+function findVotedRecord(
   masters: readonly Instance[],
   vote: Vote,
   last: ReadonlyMap<string, Vote>,
@@ -39,16 +39,16 @@ export const oneVoteAnEpoch: Property = {
     const findings = new Findings();
     const last = new Map<string, Vote>();
     return {
-      announced(announcement) {
-        const state = sentinelOf(cluster, announcement);
+      announced(simEvent) {
+        const state = sentinelOf(cluster, simEvent);
         if (state === null) return;
-        const { node } = announcement;
-        const { candidate, epoch } = parseVote(announcement.message);
+        const { node } = simEvent;
+        const { candidate, epoch } = parseVote(simEvent.message);
         const vote = { leader: candidate, epoch };
         if (epoch !== state.currentEpoch) {
           findings.violate(`${node} votes in epoch ${epoch}, its own being ${state.currentEpoch}`);
         }
-        const master = votedRecord(entries(state, state.masterIds), vote, last, node);
+        const master = findVotedRecord(entries(state, state.masterIds), vote, last, node);
         if (master === undefined) {
           findings.violate(`${node} votes again in epoch ${epoch}`);
           return;
@@ -83,19 +83,19 @@ export const oneLeaderAnEpoch: Property = {
     const findings = new Findings();
     const leaders = new Map<string, string>();
     return {
-      announced(announcement) {
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
-        const { state, master } = speaker;
+      announced(simEvent) {
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
+        const { state, master } = emitter;
         const { currentEpoch } = state;
         if (master.leader === state.myId && master.leaderEpoch < currentEpoch) return;
         findings.witness();
         const key = `${master.name} ${currentEpoch}`;
         const before = leaders.get(key);
         if (before !== undefined) {
-          findings.violate(`${before} and ${announcement.node} both lead epoch ${currentEpoch}`);
+          findings.violate(`${before} and ${simEvent.node} both lead epoch ${currentEpoch}`);
         }
-        leaders.set(key, announcement.node);
+        leaders.set(key, simEvent.node);
       },
       end: () => findings.verdict(),
     };
@@ -116,33 +116,33 @@ export const electionNeedsMajority: Property = {
   hears: ['+vote-for-leader', '+elected-leader'],
   begin({ cluster }) {
     const findings = new Findings();
-    /** Candidate and epoch → who announced a vote for it. */
+    /** By candidate and epoch: the Sentinels that voted for that candidate. */
     const ballots = new Map<string, Set<string>>();
     return {
-      announced(announcement) {
-        const { event, node, message } = announcement;
+      announced(simEvent) {
+        const { event, node, message } = simEvent;
         if (event === '+vote-for-leader') {
           ballots.set(message, (ballots.get(message) ?? new Set()).add(node));
           return;
         }
-        const speaker = speakerOf(cluster, announcement);
-        if (speaker === null) return;
+        const emitter = speakerOf(cluster, simEvent);
+        if (emitter === null) return;
         findings.witness();
-        const { state, master } = speaker;
+        const { state, master } = emitter;
         const voters = new Set(ballots.get(`${state.myId} ${state.currentEpoch}`));
         if (ballots.get(`${state.myId} ${master.failoverEpoch}`)?.has(node)) voters.add(node);
-        const known = master.sentinelIds.length + 1;
-        const needed = Math.max(master.quorum, Math.floor(known / 2) + 1);
+        const sentinelCount = master.sentinelIds.length + 1;
+        const needed = Math.max(master.quorum, Math.floor(sentinelCount / 2) + 1);
         if (voters.size < needed)
-          findings.violate(`${node} leads with ${voters.size} votes of ${known}, needed ${needed}`);
+          findings.violate(`${node} leads with ${voters.size} votes of ${sentinelCount}, needed ${needed}`);
       },
       end: () => findings.verdict(),
     };
   },
 };
 
-/** Whatever a Sentinel says, its epochs may have changed. */
-const TELLING: readonly EventName[] = [
+/** Events at which a Sentinel's epochs are checked, because they may have changed. */
+const EPOCH_CHECK_EVENTS: readonly EventName[] = [
   'ready',
   '+monitor',
   '+sdown',
@@ -161,41 +161,45 @@ const TELLING: readonly EventName[] = [
 
 function epochChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
-  /** By Sentinel, and by one of its lives and master: an epoch that came with the same address is not saved (S-HELLO-10). */
+  /**
+   * Last epoch seen. Current epochs are keyed by Sentinel. Configuration epochs are keyed by incarnation and
+   * master, because one received with an unchanged address is not saved (S-HELLO-10).
+   */
   const last = new Map<string, number>();
-  const announced = new Map<string, number>();
-  const hold = (key: string, whose: string, epoch: number) => {
+  const lastNewEpoch = new Map<string, number>();
+  const checkMonotonic = (key: string, label: string, epoch: number) => {
     const before = last.get(key) ?? 0;
-    if (epoch < before) findings.violate(`${whose} goes back from epoch ${before} to ${epoch}`);
+    if (epoch < before) findings.violate(`${label} goes back from epoch ${before} to ${epoch}`);
     last.set(key, epoch);
   };
-  const look = (node: string, life: number, state: SentinelState) => {
-    hold(node, node, state.currentEpoch);
+  const checkEpochs = (node: string, incarnationId: number, state: SentinelState) => {
+    checkMonotonic(node, node, state.currentEpoch);
     for (const { name, configEpoch } of entries(state, state.masterIds)) {
-      hold(`${life} ${name}`, `${node} of ${name}`, configEpoch);
+      checkMonotonic(`${incarnationId} ${name}`, `${node} of ${name}`, configEpoch);
       if (configEpoch > state.currentEpoch)
         findings.violate(`${node} in epoch ${state.currentEpoch} has ${name} of epoch ${configEpoch}`);
     }
   };
   return {
-    announced(announcement) {
-      const { event, node, message } = announcement;
-      const state = sentinelOf(cluster, announcement);
+    announced(simEvent) {
+      const { event, node, message } = simEvent;
+      const state = sentinelOf(cluster, simEvent);
       if (state === null) return;
-      const life = lifeOfSpeaker(cluster, announcement);
-      // S-ROLE-4: the epoch of the attempt, whatever was heard since.
-      if (event === '+promoted-slave') last.delete(`${life} ${parseInstance(message).master}`);
-      look(node, life, state);
+      const incarnationId = lifeOfSpeaker(cluster, simEvent);
+      // S-ROLE-4: a promotion sets the configuration epoch to that of the attempt, even if a greater one was
+      // received since.
+      if (event === '+promoted-slave') last.delete(`${incarnationId} ${parseInstance(message).master}`);
+      checkEpochs(node, incarnationId, state);
       if (event !== '+new-epoch') return;
-      const [before, epoch] = [announced.get(node), Number(message)];
+      const [before, epoch] = [lastNewEpoch.get(node), Number(message)];
       if (before !== undefined) findings.witness();
       if (epoch <= (before ?? 0)) findings.violate(`${node} announces epoch ${epoch} after ${before ?? 0}`);
-      announced.set(node, epoch);
+      lastNewEpoch.set(node, epoch);
     },
     acted() {
       for (const { process, state } of sentinels(cluster)) {
-        const number = cluster.processByName.get(process.name)!;
-        look(process.name, lifeOfSpeaker(cluster, { process: number }), state);
+        const index = cluster.processByName.get(process.name)!;
+        checkEpochs(process.name, lifeOfSpeaker(cluster, { process: index }), state);
       }
     },
     end: () => findings.verdict(),
@@ -215,6 +219,6 @@ export const epochsGrow: Property = {
   witness: 'a Sentinel announced a second epoch',
   rules: ['S-HELLO-9', 'S-HELLO-10', 'S-VOTE-1', 'S-START-3'],
   holds: true,
-  hears: ['+new-epoch', ...TELLING],
+  hears: ['+new-epoch', ...EPOCH_CHECK_EVENTS],
   begin: epochChecker,
 };

@@ -1,4 +1,7 @@
-/** When a server takes writes: min-replicas-to-write, and the law that people expect of masters. */
+/**
+ * Properties of when a server accepts writes: `min-replicas-to-write`, and the common expectation of a single
+ * writable master.
+ */
 
 import type { RedisState } from '../models/redis/index.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
@@ -7,11 +10,14 @@ import { SECOND_US } from '../src/util/time.ts';
 import { eachServer, servers, wallAt } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
 
-function isDemanding({ config }: RedisState): boolean {
+function requiresReplicas({ config }: RedisState): boolean {
   return config.minReplicasToWrite > 0 && config.minReplicasMaxLagSec > 0;
 }
 
-/** How old the ACK of the last replica that is needed is, in whole seconds (R-CLK-1). */
+/**
+ * Age of the N-th most recent replica ACK, where N is `min-replicas-to-write`, in whole seconds (R-CLK-1).
+ * Infinity if too few replicas are online.
+ */
 function lagSec({ replicas, config }: RedisState, wallUs: number): number {
   const acks = replicas.filter(({ phase }) => phase === 'online').map(({ ackSec }) => ackSec);
   const needed = acks.sort((a, b) => b - a)[config.minReplicasToWrite - 1];
@@ -21,31 +27,32 @@ function lagSec({ replicas, config }: RedisState, wallUs: number): number {
 function goodReplicaChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
   const { processes } = cluster.world.state;
-  /** Keys of a server when it began to refuse writes. */
-  const refusing = new Map<number, number>();
-  const compare = (process: number, { keyspace }: RedisState) => {
-    const taken = keyspace.map.size - (refusing.get(process) ?? Number.POSITIVE_INFINITY);
-    if (taken > 0) findings.violate(`${processes[process]!.name} took ${taken} writes while it refused them`);
+  /** By process index: the server's key count when it began to refuse writes. */
+  const keysAtRefusal = new Map<number, number>();
+  const checkNoNewWrites = (process: number, { keyspace }: RedisState) => {
+    const acceptedWrites = keyspace.map.size - (keysAtRefusal.get(process) ?? Number.POSITIVE_INFINITY);
+    if (acceptedWrites > 0)
+      findings.violate(`${processes[process]!.name} took ${acceptedWrites} writes while it refused them`);
   };
   return {
     announced({ event, node, process, atUs }) {
       const target = processes[process]!;
       const state = target.state as RedisState | null;
       if (state !== null && event === 'writes-accepted') {
-        compare(process, state);
+        checkNoNewWrites(process, state);
         const tooOld = lagSec(state, wallAt(cluster, target, atUs)) > state.config.minReplicasMaxLagSec;
-        if (isDemanding(state) && tooOld)
+        if (requiresReplicas(state) && tooOld)
           findings.violate(`${node} accepts writes with too few good replicas`);
       }
-      refusing.delete(process);
+      keysAtRefusal.delete(process);
       if (state === null || event !== 'writes-refused') return;
       findings.witness();
-      refusing.set(process, state.keyspace.map.size);
+      keysAtRefusal.set(process, state.keyspace.map.size);
     },
     end() {
-      for (const process of refusing.keys()) {
+      for (const process of keysAtRefusal.keys()) {
         const { status, state } = processes[process]!;
-        if (status === 'running') compare(process, state as RedisState);
+        if (status === 'running') checkNoNewWrites(process, state as RedisState);
       }
       return findings.verdict();
     },
@@ -69,8 +76,11 @@ export const acknowledgedWithGoodReplicas: Property = {
   begin: goodReplicaChecker,
 };
 
-/** The count is made once a second, by a cron that drifts late by its own cost (R-CLK-2, R-CLK-3). */
-const COUNT_US = 1_200_000;
+/**
+ * Good replicas are recounted once a second, by a cron that drifts late by its own run time (R-CLK-2,
+ * R-CLK-3).
+ */
+const RECOUNT_INTERVAL_US = 1_200_000;
 
 export const fencedInTime: Property = {
   name: 'fenced-in-time',
@@ -87,27 +97,29 @@ export const fencedInTime: Property = {
   begin({ cluster, interference }) {
     const findings = new Findings();
     const { processes } = cluster.world.state;
-    const lostUs: number[] = [];
-    const judge = (process: number, state: RedisState, nowUs: number) => {
+    const replicaLostUs: number[] = [];
+    const checkAckAge = (process: number, state: RedisState, nowUs: number) => {
       const { replicaof, minReplicasMaxLagSec } = state.config;
-      if (!isDemanding(state) || replicaof !== null || state.load !== null) return;
+      if (!requiresReplicas(state) || replicaof !== null || state.load !== null) return;
       const wallUs = wallAt(cluster, processes[process]!, nowUs);
       const lag = lagSec(state, wallUs);
       if (lag <= minReplicasMaxLagSec || lag === Number.POSITIVE_INFINITY) return;
-      const limitUs = (minReplicasMaxLagSec + 1) * SECOND_US + COUNT_US;
+      const limitUs = (minReplicasMaxLagSec + 1) * SECOND_US + RECOUNT_INTERVAL_US;
       if (!interference.isFreeSince(process, nowUs - limitUs)) return;
       const ageUs = lag * SECOND_US + (wallUs % SECOND_US);
       findings.within(ageUs, limitUs, `${processes[process]!.name} refuses writes`);
     };
     return {
       announced({ event, process, atUs }) {
-        // A fresh replica that leaves makes an older ACK the needed one, and is counted at once (R-MINREP-2).
-        if (event === 'master-lost-replica') lostUs[process] = atUs;
-        else if (lostUs[process] !== atUs) judge(process, processes[process]!.state as RedisState, atUs);
+        // When an up-to-date replica disconnects, an older ACK becomes the deciding one and the count is
+        // refreshed at once (R-MINREP-2). Skip that refusal.
+        if (event === 'master-lost-replica') replicaLostUs[process] = atUs;
+        else if (replicaLostUs[process] !== atUs)
+          checkAckAge(process, processes[process]!.state as RedisState, atUs);
       },
       probed(nowUs) {
         eachServer(cluster, (state, _process, index) => {
-          if (!state.fenced) judge(index, state, nowUs);
+          if (!state.fenced) checkAckAge(index, state, nowUs);
         });
       },
       end: () => findings.verdict(),
@@ -115,18 +127,18 @@ export const fencedInTime: Property = {
   },
 };
 
-/** True when an operator makes masters by hand. */
-function isManual({ timeline }: Scenario): boolean {
+/** True if the timeline changes roles manually with REPLICAOF or SLAVEOF. */
+function hasManualRoleChange({ timeline }: Scenario): boolean {
   return timeline.some(
     ({ verb }) => verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? ''),
   );
 }
 
 function writableChecker({ cluster }: CheckContext): Checker {
-  if (isManual(cluster.scenario)) return UNJUDGED;
+  if (hasManualRoleChange(cluster.scenario)) return UNJUDGED;
   const findings = new Findings();
   const groups = groupOf(cluster);
-  const look = () => {
+  const checkWritable = () => {
     const writable = new Map<string, string>();
     for (const { process, state } of servers(cluster)) {
       if (state.config.replicaof !== null || state.fenced || state.load !== null) continue;
@@ -139,9 +151,9 @@ function writableChecker({ cluster }: CheckContext): Checker {
   return {
     announced({ event }) {
       if (event === 'role-changed') findings.witness();
-      look();
+      checkWritable();
     },
-    acted: look,
+    acted: checkWritable,
     end: () => findings.verdict(),
   };
 }

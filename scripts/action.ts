@@ -1,6 +1,7 @@
 /**
- * Plays a composite action as a runner of GitHub does: `npx tsx scripts/action.ts <its folder> target=examples/redis-ha`. Knows what
- * action.yml uses here, and refuses all else.
+ * Runs a composite GitHub action locally, as a GitHub runner would: `npx tsx scripts/action.ts <action
+ * folder> target=examples/redis-ha`. Supports only the features that this repository's action.yml uses, and
+ * rejects all others.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,56 +10,57 @@ import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import * as z from 'zod';
 
-const step = z.strictObject({
+const stepSchema = z.strictObject({
   name: z.string(),
   shell: z.literal('bash'),
   'working-directory': z.string().optional(),
   env: z.record(z.string(), z.string()).default({}),
   run: z.string(),
 });
-const action = z.object({
+const actionSchema = z.object({
   inputs: z.record(z.string(), z.strictObject({ description: z.string(), default: z.string() })),
-  runs: z.strictObject({ using: z.literal('composite'), steps: z.array(step) }),
+  runs: z.strictObject({ using: z.literal('composite'), steps: z.array(stepSchema) }),
 });
 
-const [folder = '.', ...given] = process.argv.slice(2);
+const [folder = '.', ...inputArgs] = process.argv.slice(2);
 const path = resolve(folder);
-const { inputs, runs } = action.parse(parse(readFileSync(join(path, 'action.yml'), 'utf8')));
+const { inputs, runs } = actionSchema.parse(parse(readFileSync(join(path, 'action.yml'), 'utf8')));
 
 const context = new Map([
   ['github.action_path', path],
   ...Object.entries(inputs).map(([name, input]) => [`inputs.${name}`, input.default] as const),
 ]);
 
-function saidOf(name: string): string {
+function contextValue(name: string): string {
   const value = context.get(name);
   if (value === undefined) throw new Error(`${name} is unknown; there are ${[...context.keys()].join(', ')}`);
   return value;
 }
 
-for (const word of given) {
-  const [name = '', ...value] = word.split('=');
-  saidOf(`inputs.${name}`);
+for (const arg of inputArgs) {
+  const [name = '', ...value] = arg.split('=');
+  contextValue(`inputs.${name}`);
   context.set(`inputs.${name}`, value.join('='));
 }
 
-const filled = (text: string) => text.replace(/\$\{\{\s*(.*?)\s*\}\}/g, (_, name: string) => saidOf(name));
+const interpolate = (text: string) =>
+  text.replace(/\$\{\{\s*(.*?)\s*\}\}/g, (_, name: string) => contextValue(name));
 
-const temporary = mkdtempSync(join(tmpdir(), 'action-'));
-const summary = join(temporary, 'summary.md');
-writeFileSync(summary, '');
+const tempFolder = mkdtempSync(join(tmpdir(), 'action-'));
+const summaryFile = join(tempFolder, 'summary.md');
+writeFileSync(summaryFile, '');
 
-function carryOut({ name, run, env, 'working-directory': cwd = '.' }: z.infer<typeof step>): number {
+function runStep({ name, run, env, 'working-directory': cwd = '.' }: z.infer<typeof stepSchema>): number {
   process.stdout.write(`-- ${name}\n`);
-  const script = join(temporary, 'step.sh');
-  writeFileSync(script, filled(run));
+  const script = join(tempFolder, 'step.sh');
+  writeFileSync(script, interpolate(run));
   const { status } = spawnSync('bash', ['--noprofile', '--norc', '-eo', 'pipefail', script], {
-    cwd: filled(cwd),
+    cwd: interpolate(cwd),
     env: {
       ...process.env,
       GITHUB_ACTIONS: 'true',
-      GITHUB_STEP_SUMMARY: summary,
-      ...Object.fromEntries(Object.entries(env).map(([key, value]) => [key, filled(value)])),
+      GITHUB_STEP_SUMMARY: summaryFile,
+      ...Object.fromEntries(Object.entries(env).map(([key, value]) => [key, interpolate(value)])),
     },
     stdio: 'inherit',
   });
@@ -66,7 +68,8 @@ function carryOut({ name, run, env, 'working-directory': cwd = '.' }: z.infer<ty
 }
 
 for (const each of runs.steps) {
-  process.exitCode = carryOut(each);
+  process.exitCode = runStep(each);
   if (process.exitCode !== 0) break;
 }
-if (!readFileSync(summary, 'utf8').startsWith('```text\n')) throw new Error('the action wrote no summary');
+if (!readFileSync(summaryFile, 'utf8').startsWith('```text\n'))
+  throw new Error('the action wrote no summary');

@@ -1,6 +1,7 @@
 /**
- * Renews the table of rule collections in docs/alerts.md: `npx tsx scripts/alerts.ts 'Awesome=path/to/rules.yml' …`, with
- * collections from wherever they are kept; the project's own two follow by themselves.
+ * Regenerates the table that compares alert rule collections in docs/alerts.md: `npx tsx scripts/alerts.ts
+ * 'Awesome=path/to/rules.yml' …`. Pass third-party collections as arguments; the project's own two are always
+ * appended.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { judged } from './alerts/collections.ts';
@@ -8,10 +9,10 @@ import { withCollections } from './alerts/table.ts';
 
 const PAGE = 'docs/alerts.md';
 const RUNS = 20;
-const OWN = [
+const OWN_COLLECTIONS = [
   '[six-triggers.yml](../examples/alerts/six-triggers.yml)=examples/alerts/six-triggers.yml',
   '[redis-sentinel.yml](../examples/alerts/redis-sentinel.yml)=examples/alerts/redis-sentinel.yml',
 ];
 
-const collections = judged([...process.argv.slice(2), ...OWN], RUNS);
+const collections = judged([...process.argv.slice(2), ...OWN_COLLECTIONS], RUNS);
 writeFileSync(PAGE, withCollections(readFileSync(PAGE, 'utf8'), collections));

@@ -1,4 +1,4 @@
-/** Renews the table of rules in docs/check.md: `npx tsx scripts/check.ts`. */
+/** Regenerates the table of lint rules in docs/check.md: `npx tsx scripts/check.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withTable } from './check/table.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Holds the reader of compose files against a real Docker Compose, which needs no engine for it: `tsx scripts/compose.ts [--program
- * docker-compose] <folder>...`. Exit 1 when one of them refuses a project that the other takes, or they make other services of it.
+ * Compares the compose file loader with real Docker Compose, which needs no Docker engine for this: `tsx
+ * scripts/compose.ts [--program docker-compose] <folder>...`. Exits with 1 if only one of the two rejects a
+ * project, or if they resolve its services differently.
  */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -9,8 +10,8 @@ import type { ComposeService } from '../src/input/compose/project.ts';
 import { readProject } from '../src/input/compose/readProject.ts';
 import { type Problems, STAND_IN } from '../src/util/parsing/problems.ts';
 
-/** What `config --format json` says of a service. */
-interface Real {
+/** A service as `docker compose config --format json` prints it. */
+interface ReferenceService {
   readonly image?: string;
   readonly command?: readonly string[];
   readonly entrypoint?: readonly string[];
@@ -20,51 +21,57 @@ interface Real {
   readonly networks?: Readonly<Record<string, { readonly ipv4_address?: string } | null>>;
 }
 
-const sorted = (pairs: Iterable<readonly unknown[]>) => [...pairs].map((pair) => pair.join('=')).sort();
+const sortedPairs = (pairs: Iterable<readonly unknown[]>) => [...pairs].map((pair) => pair.join('=')).sort();
 
-/** Each as Compose has it, and as we do. */
-function factsOf(real: Real, own: ComposeService): Readonly<Record<string, readonly [unknown, unknown]>> {
+/** For each compared field, the pair of Docker Compose's value and the loader's value. */
+function comparedFields(
+  real: ReferenceService,
+  own: ComposeService,
+): Readonly<Record<string, readonly [unknown, unknown]>> {
   const variables = Object.entries(real.environment ?? {}).filter(([, value]) => value !== null);
   const networks = Object.entries(real.networks ?? {}).map(([name, each]) => [name, each?.ipv4_address]);
   return {
     image: [real.image ?? '', own.image],
     command: [real.command, own.command?.words],
     entrypoint: [real.entrypoint, own.entrypoint?.words],
-    environment: [sorted(variables), sorted(own.environment)],
+    environment: [sortedPairs(variables), sortedPairs(own.environment)],
     hostname: [real.hostname, own.hostname],
     container_name: [real.container_name, own.containerName],
-    networks: [sorted(networks), sorted(own.networks.map(({ network, address }) => [network, address]))],
+    networks: [
+      sortedPairs(networks),
+      sortedPairs(own.networks.map(({ network, address }) => [network, address])),
+    ],
   };
 }
 
-function serviceDifferences(real: Real | undefined, own: ComposeService): string[] {
+function serviceDifferences(real: ReferenceService | undefined, own: ComposeService): string[] {
   if (real === undefined) return [`${own.name}: Compose does not start it`];
-  return Object.entries(factsOf(real, own)).flatMap(([key, values]) => {
+  return Object.entries(comparedFields(real, own)).flatMap(([key, values]) => {
     const [theirs, ours] = values.map((value) => JSON.stringify(value ?? null));
     return theirs === ours ? [] : [`${own.name}.${key}: ${theirs} in Compose, ${ours} here`];
   });
 }
 
-function differencesIn(folder: string, [program, ...words]: readonly string[]): string[] {
-  // The variables of this shell are not read by the simulator.
+function differencesIn(folder: string, [program, ...args]: readonly string[]): string[] {
+  // Pass a minimal environment, because the simulator does not read the shell's variables.
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, PWD: folder };
   const options = { cwd: folder, env, encoding: 'utf8' } as const;
-  const real = spawnSync(program!, [...words, 'config', '--format', 'json'], options);
+  const real = spawnSync(program!, [...args, 'config', '--format', 'json'], options);
   if (real.error !== undefined) throw real.error;
   const problems: Problems = [];
   const project = readProject([folder], {}, problems);
-  // Compose reads no example in place of .env.
+  // Skip projects where the loader substitutes an example file for .env, which Compose does not do.
   if (problems.some(({ rule }) => rule === STAND_IN)) return [];
-  const refusal = problems.find(
+  const rejection = problems.find(
     ({ severity, message }) => severity === 'error' || /Compose refuses/.test(message),
   );
   if (real.status !== 0) {
-    const isTold = refusal !== undefined || project!.services.some((each) => each.problems.length > 0);
-    return isTold ? [] : [`Compose alone refuses it: ${real.stderr.trim().split('\n').at(-1)}`];
+    const isReported = rejection !== undefined || project!.services.some((each) => each.problems.length > 0);
+    return isReported ? [] : [`Compose alone refuses it: ${real.stderr.trim().split('\n').at(-1)}`];
   }
-  if (refusal !== undefined) return [`Compose takes it; here: ${refusal.message}`];
+  if (rejection !== undefined) return [`Compose takes it; here: ${rejection.message}`];
   const { services } = JSON.parse(real.stdout.replaceAll('$$', () => '$')) as {
-    services: Record<string, Real>;
+    services: Record<string, ReferenceService>;
   };
   const missing = Object.keys(services).filter((name) => !project!.services.some((own) => own.name === name));
   return [

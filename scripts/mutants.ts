@@ -1,4 +1,7 @@
-/** `npm run mutants`: the mutation proof of properties and tests. What it may be asked stands in mutants/arguments.ts. */
+/**
+ * `npm run mutants`: mutation testing of the models against the properties and tests. The options are defined
+ * in scripts/mutants/arguments.ts.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { caughtByProperties } from './mutants/againstProperties.ts';
 import { caughtByTests } from './mutants/againstTests.ts';
@@ -11,24 +14,24 @@ import { propertiesIn, readVerdicts, withOutcomes } from './mutants/table.ts';
 const PAGE = new URL('../docs/mutants.md', import.meta.url);
 const readPage = () => readFileSync(PAGE, 'utf8');
 
-async function outcomeOf(mutant: Mutant, { tests, check }: Options): Promise<Outcome> {
+async function testMutant(mutant: Mutant, { tests, check }: Options): Promise<Outcome> {
   const properties = await caughtByProperties(mutant);
   if (check || (properties.length > 0 && !tests)) return { mutant, properties };
   return { mutant, properties, test: await caughtByTests(mutant) };
 }
 
-function line(outcome: Outcome): string {
+function formatOutcome(outcome: Outcome): string {
   const { mutant, properties, test } = outcome;
-  const by = [...properties, ...(test === null || test === undefined ? [] : [test])];
-  return `${isCaught(outcome) ? 'caught  ' : 'SURVIVED'} ${mutant.id.padEnd(44)} ${by.join(', ')}`.trimEnd();
+  const caughtBy = [...properties, ...(test === null || test === undefined ? [] : [test])];
+  return `${isCaught(outcome) ? 'caught  ' : 'SURVIVED'} ${mutant.id.padEnd(44)} ${caughtBy.join(', ')}`.trimEnd();
 }
 
-function listed({ id, file, rule, wrong }: Mutant): string {
+function formatMutant({ id, file, rule, wrong }: Mutant): string {
   return `${id.padEnd(44)} ${rule.padEnd(14)} ${file}\n    ${wrong}`;
 }
 
-/** Those that the page gives to properties, when only these are to be checked. */
-function toRun(options: Options): Mutant[] {
+/** The mutants to run. With `--check`, only those that docs/mutants.md lists as caught by properties. */
+function mutantsToRun(options: Options): Mutant[] {
   if (!options.check) return chosen(options);
   const verdicts = readVerdicts(readPage());
   return chosen({ ...options, every: 1 })
@@ -37,20 +40,20 @@ function toRun(options: Options): Mutant[] {
 }
 
 async function run(options: Options): Promise<boolean> {
-  const mutants = toRun(options);
+  const mutants = mutantsToRun(options);
   if (mutants.length === 0) {
     throw new Refusal(`--only ${options.only}: no mutant has this in its id or path; --list shows them all`);
   }
   for (const mutant of mutants) mutatedFile(mutant);
   if (options.list) {
-    process.stdout.write(`${mutants.map(listed).join('\n')}\n${mutants.length} mutants\n`);
+    process.stdout.write(`${mutants.map(formatMutant).join('\n')}\n${mutants.length} mutants\n`);
     return true;
   }
   const outcomes: Outcome[] = [];
   for (const mutant of mutants) {
-    const outcome = await outcomeOf(mutant, options);
+    const outcome = await testMutant(mutant, options);
     outcomes.push(outcome);
-    if (!options.json) process.stdout.write(`${line(outcome)}\n`);
+    if (!options.json) process.stdout.write(`${formatOutcome(outcome)}\n`);
   }
   if (options.write) writeFileSync(PAGE, withOutcomes(readPage(), outcomes));
   if (options.json) process.stdout.write(`${JSON.stringify(outcomes, null, 2)}\n`);

@@ -1,7 +1,9 @@
 /**
- * Builds, unless nothing has changed since: npm prepares a checkout not only when it is installed, but also when `npx sentinelsim`
- * is called in it for the first time. Plain JavaScript, as `npm install --global` from a git repository, and pre-commit with it, calls
- * this before anything is installed.
+ * The npm `prepare` script. Builds the package, unless no source has changed since the last build: npm runs
+ * `prepare` not only on install, but also on the first `npx sentinelsim` in a checkout.
+ *
+ * Written in plain JavaScript, because `npm install --global` from a git repository (which pre-commit uses)
+ * runs this file before any dependency is installed.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
@@ -10,7 +12,7 @@ import { join } from 'node:path';
 const SOURCES = ['models', 'properties', 'src', 'scripts', 'package-lock.json', 'tsconfig.build.json'];
 
 /** @param {string} path */
-const changedMs = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+const modifiedMs = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 /**
  * @param {string} path
@@ -18,15 +20,15 @@ const changedMs = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?
  */
 function newestMs(path) {
   const entries = statSync(path).isDirectory() ? readdirSync(path) : [];
-  return Math.max(changedMs(path), ...entries.map((name) => newestMs(join(path, name))));
+  return Math.max(modifiedMs(path), ...entries.map((name) => newestMs(join(path, name))));
 }
 
 const env = { ...process.env, npm_config_global: 'false' };
 
-/** @param {string[]} words */
-const npm = (...words) => spawnSync('npm', words, { stdio: 'inherit', shell: true, env }).status ?? 1;
+/** @param {string[]} args */
+const npm = (...args) => spawnSync('npm', args, { stdio: 'inherit', shell: true, env }).status ?? 1;
 
 if (!existsSync('node_modules/tsx')) process.exitCode = npm('ci', '--include=dev', '--ignore-scripts');
-// The lab is the last thing that the build makes.
-if (!process.exitCode && changedMs('dist/lab/start.js') < Math.max(...SOURCES.map(newestMs)))
+// The lab is the build's last output, so its modification time marks a complete build.
+if (!process.exitCode && modifiedMs('dist/lab/start.js') < Math.max(...SOURCES.map(newestMs)))
   process.exitCode = npm('run', 'build');

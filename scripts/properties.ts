@@ -1,6 +1,7 @@
 /**
- * The nightly form of the properties: the catalogue over whole random clusters, some of them healed in the end, on all
- * cores. `npm run properties -- --time 30m --seed 1`; exit 1 when something is found, saved as a scenario in `--out`.
+ * Long-running (nightly) property search on all cores: checks the catalogue on random clusters, some of which
+ * are fully repaired before the end. Usage: `npm run properties -- --time 30m --seed 1`. On a violation,
+ * saves the counterexample as a scenario in `--out` and exits with 1.
  */
 import { Command, CommanderError } from 'commander';
 import { saveCounterexamples } from '../src/analysis/test/counterexamples.ts';
@@ -27,7 +28,7 @@ interface Options {
   readonly out: string;
 }
 
-const TELL_EVERY_MS = 60_000;
+const LOG_INTERVAL_MS = 60_000;
 const DEFAULT_TIME_MS = 60_000;
 
 const program = new Command('npm run properties --')
@@ -46,12 +47,12 @@ const program = new Command('npm run properties --')
   .option('--out <folder>', 'folder for counterexamples', '.');
 
 async function main({ time, runs, seed, workers, property, out }: Options): Promise<number> {
-  const asked = property.map((name) => propertyNamed(name));
+  const selected = property.map((name) => propertyNamed(name));
   const plan: SearchPlan = {
     space: { kind: 'clusters' },
     seed,
     questions: [],
-    properties: asked.length > 0 ? asked : lawsThatHold(),
+    properties: selected.length > 0 ? selected : lawsThatHold(),
     requirements: [],
   };
   checkFolder('--out', out);
@@ -65,28 +66,35 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
   const timeMs = time ?? (runs === undefined ? DEFAULT_TIME_MS : null);
   const bar = startProgress(output, runs ?? MOST_RUNS, timeMs);
   const startedAt = performance.now();
-  let toldAt = startedAt;
+  let loggedAt = startedAt;
   const progress = (done: number, note: string) => {
     bar.update(done, note);
     const now = performance.now();
-    // Where there is no terminal, a line a minute.
-    if (process.stderr.isTTY || now - toldAt < TELL_EVERY_MS) return;
-    toldAt = now;
+    // Without a terminal, log one progress line per minute.
+    if (process.stderr.isTTY || now - loggedAt < LOG_INTERVAL_MS) return;
+    loggedAt = now;
     printComplaint(
       output,
       `${span(now - startedAt)}: ${count(done, 'run')}${note === '' ? '' : `, ${note}`}`,
     );
   };
   const worker = new URL('../dist/worker.js', import.meta.url);
-  const extent = { runs: runs ?? MOST_RUNS, timeMs, processes: workers ?? null, worker, judgeLaws, progress };
-  const found = await search(plan, extent, controller.signal).finally(bar.clear);
-  const saved = saveCounterexamples(found.findings, plan, out);
-  const last = seed + found.runs - 1;
-  const about = `${count(found.runs, 'run')} with random faults, an eighth of them healed, seeds ${seed} to ${last}`;
-  const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + found.runs), '--time', '30m'];
+  const searchOptions = {
+    runs: runs ?? MOST_RUNS,
+    timeMs,
+    processes: workers ?? null,
+    worker,
+    judgeLaws,
+    progress,
+  };
+  const result = await search(plan, searchOptions, controller.signal).finally(bar.clear);
+  const saved = saveCounterexamples(result.findings, plan, out);
+  const last = seed + result.runs - 1;
+  const about = `${count(result.runs, 'run')} with random faults, an eighth of them healed, seeds ${seed} to ${last}`;
+  const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + result.runs), '--time', '30m'];
   const context = { target: 'random clusters', about, seed, next, unasked: [] };
-  printText(output, searchText(found, saved, context, createPaint(output.colour)));
-  if (found.interrupted) return 130;
+  printText(output, searchText(result, saved, context, createPaint(output.colour)));
+  if (result.interrupted) return 130;
   return saved.length > 0 ? 1 : 0;
 }
 

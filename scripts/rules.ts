@@ -1,4 +1,7 @@
-/** `npm run rules`: which file implements each rule of the protocol, and which tests hold it. Exit 1: one is missing. */
+/**
+ * `npm run rules`: lists the files that implement each protocol rule and the tests that cover it. Exits with
+ * 1 if either is missing.
+ */
 import { fileURLToPath } from 'node:url';
 import { ruleCoverage } from './rules/coverage.ts';
 import { renderCoverage } from './rules/table.ts';

@@ -1,4 +1,7 @@
-/** Prints what the runs of every scenario in examples/surprises measure: `npx tsx scripts/surprises.ts [seeds] [name]`. */
+/**
+ * Prints the measurements of every scenario in examples/surprises over many seeds: `npx tsx
+ * scripts/surprises.ts [seeds] [name]`.
+ */
 import { readdirSync } from 'node:fs';
 import { downtimeMs } from '../src/domain/metrics/outage.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
@@ -11,38 +14,39 @@ const [seeds = '200', only = ''] = process.argv.slice(2);
 for (const file of readdirSync(FOLDER).filter((name) => name.includes(only))) {
   const prepared = prepare(`${FOLDER}/${file}`);
   const observed = new Map<string, string[]>();
-  let broken = 0;
+  let failedCount = 0;
   for (let seed = 1; seed <= Number(seeds); seed++) {
     const { expectations, clients } = simulate(prepared, seed).document;
     for (const { expect, held, observed: value } of expectations) {
-      note(observed, expect, value);
-      if (!held) broken++;
+      addValue(observed, expect, value);
+      if (!held) failedCount++;
     }
     for (const client of clients) {
       const { name, lost } = client;
-      note(observed, `${name}: longest gap`, `${(downtimeMs([client]) / 1000).toFixed(2)} s`);
-      note(observed, `${name}: lost writes`, lost === null ? 'unknown' : String(lost.count));
+      addValue(observed, `${name}: longest gap`, `${(downtimeMs([client]) / 1000).toFixed(2)} s`);
+      addValue(observed, `${name}: lost writes`, lost === null ? 'unknown' : String(lost.count));
     }
   }
-  process.stdout.write(`${file}   ${seeds} seeds, ${broken} broken expectations\n`);
-  for (const [what, values] of observed) process.stdout.write(`  ${what.padEnd(60)} ${summary(values)}\n`);
+  process.stdout.write(`${file}   ${seeds} seeds, ${failedCount} broken expectations\n`);
+  for (const [label, values] of observed)
+    process.stdout.write(`  ${label.padEnd(60)} ${summarize(values)}\n`);
 }
 
-function note(all: Map<string, string[]>, what: string, value: string): void {
-  const known = all.get(what);
-  if (known === undefined) all.set(what, [value]);
-  else known.push(value);
+function addValue(all: Map<string, string[]>, label: string, value: string): void {
+  const values = all.get(label);
+  if (values === undefined) all.set(label, [value]);
+  else values.push(value);
 }
 
-/** Median and range of the numbers; other answers with their counts. */
-function summary(values: readonly string[]): string {
+/** Formats the median and range of the numeric values, followed by the other values with their counts. */
+function summarize(values: readonly string[]): string {
   const numbers = values
     .map((value) => Number.parseFloat(value.replace(/^at /, '')))
     .filter((value) => !Number.isNaN(value))
     .sort((a, b) => a - b);
-  const words = values.filter((value) => !/^(at )?-?\d/.test(value));
-  const counts = [...new Set(words)].map(
-    (word) => `${word} (${words.filter((each) => each === word).length})`,
+  const nonNumeric = values.filter((value) => !/^(at )?-?\d/.test(value));
+  const counts = [...new Set(nonNumeric)].map(
+    (text) => `${text} (${nonNumeric.filter((each) => each === text).length})`,
   );
   if (numbers.length === 0) return counts.join(', ');
   return [`${median(numbers)} (${numbers[0]} to ${numbers.at(-1)})`, ...counts].join(', ');

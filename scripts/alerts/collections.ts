@@ -1,4 +1,7 @@
-/** Plays every fault on the example, and holds several collections of rules against what Prometheus saw. */
+/**
+ * Simulates every fault on the example deployment and evaluates several alert rule collections against the
+ * scraped metrics.
+ */
 import { faultPlays } from '../../src/analysis/alerts/faultPlays.ts';
 import { type Fault, faultsOf } from '../../src/analysis/alerts/faults.ts';
 import { sortFiles } from '../../src/analysis/alerts/files.ts';
@@ -15,31 +18,37 @@ export interface Collection {
   readonly verdicts: Verdicts;
 }
 
-/** As the command gives rules with `for: 5m`. */
+/** The fault duration that `sentinelsim alerts` uses for rules with `for: 5m`. */
 const FAULT_SEC = 480;
 
-/** `written`: `name=path of a rule file` */
-export function judged(written: readonly string[], runs: number): Collection[] {
+/**
+ * Evaluates each collection on `runs` runs per fault. Each entry of `specs` has the form
+ * `name=path/to/rules.yml`.
+ */
+export function judged(specs: readonly string[], runs: number): Collection[] {
   const prepared = prepare('examples/redis-ha');
   const { deployment } = prepared.scenario;
   const installation = usualInstallation(deployment);
   const faults = faultsOf(deployment, FAULT_SEC * 1_000_000);
-  const plays = faultPlays(prepared, faults, installation, FAULT_SEC);
-  const books = written.map((each) => sortFiles([each.split('=')[1]!], []).book);
-  const play = playing(
-    { runs: plays, installation, seed: 1 },
+  const faultRuns = faultPlays(prepared, faults, installation, FAULT_SEC);
+  const books = specs.map((each) => sortFiles([each.split('=')[1]!], []).book);
+  const runTask = playing(
+    { runs: faultRuns, installation, seed: 1 },
     metricsOf(books.flatMap(({ groups }) => groups)),
   );
-  const watched = books.map(() => faults.map((): Watched[] => []));
+  const observations = books.map(() => faults.map((): Watched[] => []));
   for (let task = 0; task < runs * faults.length; task++) {
-    const seen = play(task);
-    for (const [place, { groups }] of books.entries()) {
-      watched[place]![task % faults.length]!.push(seenBy(groups, seen, installation.evaluateEveryMs));
+    const scraped = runTask(task);
+    for (const [index, { groups }] of books.entries()) {
+      observations[index]![task % faults.length]!.push(seenBy(groups, scraped, installation.evaluateEveryMs));
     }
   }
-  return written.map((each, place) => {
-    const book = books[place]!;
-    const played = faults.map((fault, which): [Fault, Watched[]] => [fault, watched[place]![which]!]);
-    return { name: each.split('=')[0]!, book, verdicts: judge(played, book) };
+  return specs.map((each, index) => {
+    const book = books[index]!;
+    const observationsByFault = faults.map((fault, faultIndex): [Fault, Watched[]] => [
+      fault,
+      observations[index]![faultIndex]!,
+    ]);
+    return { name: each.split('=')[0]!, book, verdicts: judge(observationsByFault, book) };
   });
 }

@@ -1,4 +1,7 @@
-/** Collections of rules side by side, as a table of Markdown between two marks of a page. */
+/**
+ * Renders alert rule collections side by side as a Markdown table, between two marker comments of a docs
+ * page.
+ */
 import { type FaultVerdict, isAlerted, type Verdicts } from '../../src/analysis/alerts/verdicts.ts';
 import type { Collection } from './collections.ts';
 
@@ -12,7 +15,7 @@ function cellOf(verdict: FaultVerdict, verdicts: Verdicts): string {
   return `${firstS[1]} s, ${firstS[2]} s`;
 }
 
-const namesOf = (names: readonly string[] = []) => names.join(', ') || '–';
+const formatNames = (names: readonly string[] = []) => names.join(', ') || '–';
 
 function tableText(collections: readonly Collection[]): string {
   const rowOf = (name: string, cellFor: (collection: Collection) => string) =>
@@ -22,18 +25,18 @@ function tableText(collections: readonly Collection[]): string {
   return [
     rowOf('fault', ({ name }) => name),
     rowOf('---', () => '---'),
-    ...faults.map((name, place) =>
-      rowOf(`\`${name}\``, ({ verdicts }) => cellOf(verdicts.faults[place]!, verdicts)),
+    ...faults.map((name, index) =>
+      rowOf(`\`${name}\``, ({ verdicts }) => cellOf(verdicts.faults[index]!, verdicts)),
     ),
-    rowOf('cries wolf all the time', ({ verdicts }) => namesOf(verdicts.falseAlarms.always)),
+    rowOf('cries wolf all the time', ({ verdicts }) => formatNames(verdicts.falseAlarms.always)),
     rowOf('after a day without a write', ({ verdicts }) =>
-      namesOf(verdicts.falseAlarms.late.map(({ alert, afterHours }) => `${alert} (${afterHours} h)`)),
+      formatNames(verdicts.falseAlarms.late.map(({ alert, afterHours }) => `${alert} (${afterHours} h)`)),
     ),
     ...['a planned failover', 'a rolling restart'].map((text) =>
-      rowOf(`in ${text}`, ({ verdicts }) => namesOf(verdicts.falseAlarms.during[text])),
+      rowOf(`in ${text}`, ({ verdicts }) => formatNames(verdicts.falseAlarms.during[text])),
     ),
-    rowOf('never fires', ({ verdicts }) => namesOf(verdicts.never)),
-    rowOf('not judged', ({ book }) => namesOf(book.unjudged.map(({ name }) => name))),
+    rowOf('never fires', ({ verdicts }) => formatNames(verdicts.never)),
+    rowOf('not judged', ({ book }) => formatNames(book.unjudged.map(({ name }) => name))),
   ].join('\n');
 }
 

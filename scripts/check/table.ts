@@ -1,4 +1,7 @@
-/** The rules of `sentinelsim check` as a table of Markdown, between two marks of a page. */
+/**
+ * Renders the lint rules of `sentinelsim check` as Markdown tables, between two marker comments of a docs
+ * page.
+ */
 
 import { RULES } from '../../src/analysis/check/catalogue.ts';
 import { UNPLAYED } from '../../src/input/lint/rule.ts';
@@ -6,18 +9,18 @@ import { UNPLAYED } from '../../src/input/lint/rule.ts';
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';
 
-const UNPLAYED_HEAD = `A run shows what each of them costs, but for these:
+const NOT_SIMULATED_HEADER = `A run shows what each of them costs, but for these:
 
 | why no run does | rules |
 | --- | --- |`;
 
-function cell(text: string): string {
+function escapeCell(text: string): string {
   return text.replaceAll('|', '\\|').replace(/<[a-z ]+>/g, (word) => `\`${word}\``);
 }
 
 function tableText(): string {
   const rows = RULES.map(({ id, severity, when, costs, mend, source }) =>
-    [`\`${id}\``, severity, when, costs, mend, source].map(cell).join(' | '),
+    [`\`${id}\``, severity, when, costs, mend, source].map(escapeCell).join(' | '),
   );
   return [
     '| rule | | applies when | what it costs | to mend it | source |',
@@ -26,8 +29,8 @@ function tableText(): string {
   ].join('\n');
 }
 
-/** Each reason with the rules that have it. */
-function unplayedText(): string {
+/** Table rows for the rules that have no simulated evidence, grouped by reason. */
+function notSimulatedRows(): string {
   return Object.entries(UNPLAYED)
     .map(([reason, text]) => {
       const ids = RULES.flatMap((rule) =>
@@ -38,8 +41,8 @@ function unplayedText(): string {
     .join('\n');
 }
 
-/** The page with the table as the rules are now. */
+/** Returns the page with its tables regenerated from the current rules. */
 export function withTable(page: string): string {
   const from = page.indexOf(BEGIN) + BEGIN.length;
-  return `${page.slice(0, from)}\n${tableText()}\n\n${UNPLAYED_HEAD}\n${unplayedText()}\n${page.slice(page.indexOf(END))}`;
+  return `${page.slice(0, from)}\n${tableText()}\n\n${NOT_SIMULATED_HEADER}\n${notSimulatedRows()}\n${page.slice(page.indexOf(END))}`;
 }

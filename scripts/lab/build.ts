@@ -1,4 +1,7 @@
-/** The page as files that need no server: one that holds everything for the first picture, others that are loaded when wanted. */
+/**
+ * Builds the lab as static files that need no server: one HTML file with the code for the first render, plus
+ * scripts that are loaded on demand.
+ */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
@@ -9,8 +12,8 @@ import { loadLesson } from '../../src/ui/lab/lesson.ts';
 import { ownExhibit } from '../../src/ui/lab/ownExhibit.ts';
 import { readCatalogue } from '../rules/catalogue.ts';
 
-const PAGE = 'src/ui/lab/page';
-const COMMON: BuildOptions = {
+const PAGE_FOLDER = 'src/ui/lab/page';
+const BUILD_DEFAULTS: BuildOptions = {
   bundle: true,
   minify: true,
   platform: 'browser',
@@ -20,20 +23,23 @@ const COMMON: BuildOptions = {
   legalComments: 'none',
 };
 
-const STAND_INS = 'src/ui/lab/shims';
+const SHIMS_FOLDER = 'src/ui/lab/shims';
 
-/** What the readers of files need of node, as a page can have it. */
-const standIns: Plugin = {
+/** Replaces the Node modules that the file loaders import with browser shims. */
+const nodeShims: Plugin = {
   name: 'stand-ins',
   setup({ onResolve }) {
-    const standIn = (name: string) => ({ path: resolve(`${STAND_INS}/${name}.ts`) });
-    onResolve({ filter: /^node:/ }, ({ path }) => standIn(path.slice('node:'.length)));
-    onResolve({ filter: /\/runScripts\.ts$/ }, () => standIn('runScripts'));
+    const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });
+    onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
+    onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
   },
 };
 
-/** Parts of the simulator that few runs need, and what stands in for them until one does. */
-const RARE: Readonly<Record<string, string>> = {
+/**
+ * Rarely needed simulator modules, each mapped to the shim that replaces it until a run loads the real
+ * module.
+ */
+const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/client/libraries/index.ts': 'libraries',
   'models/redis/configCommands.ts': 'typed',
   'models/redis/copyOnWrite.ts': 'typed',
@@ -49,78 +55,85 @@ const RARE: Readonly<Record<string, string>> = {
   'src/domain/redis-cli/cliOrder.ts': 'typed',
 };
 
-const withoutRare: Plugin = {
+const lazyModuleShims: Plugin = {
   name: 'without-rare',
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
-      const standIn = RARE[relative('.', resolve(resolveDir, path))];
-      return standIn === undefined ? undefined : { path: resolve(`${STAND_INS}/${standIn}.ts`) };
+      const shim = LAZY_MODULES[relative('.', resolve(resolveDir, path))];
+      return shim === undefined ? undefined : { path: resolve(`${SHIMS_FOLDER}/${shim}.ts`) };
     });
   },
 };
 
-async function bundled(options: BuildOptions): Promise<string> {
-  const { outputFiles } = await build({ ...COMMON, ...options });
+async function bundle(options: BuildOptions): Promise<string> {
+  const { outputFiles } = await build({ ...BUILD_DEFAULTS, ...options });
   return outputFiles![0]!.text;
 }
 
-/** Hands the page a part of the simulator as text, for its worker. */
-async function rareScript(entry: string, globalName: string): Promise<string> {
-  // What is evaluated in strict mode keeps its variables to itself.
+/**
+ * Bundles part of the simulator into a script that gives the page the code as a string, to evaluate in its
+ * worker.
+ */
+async function lazyModuleScript(entry: string, globalName: string): Promise<string> {
+  // Code evaluated in strict mode does not create globals, so assign the global explicitly.
   const footer = { js: `globalThis.${globalName} = ${globalName};` };
-  const script = await bundled({ entryPoints: [entry], globalName, footer, plugins: [standIns] });
+  const script = await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims] });
   return `globalThis.sentinelsimScript = ${JSON.stringify(script)};\n`;
 }
 
-/** What the rules say, by their ids. */
+/** A script that maps each protocol rule id to its text. */
 function rulesScript(): string {
   const { rules } = readCatalogue(readFileSync('docs/rules.md', 'utf8'));
   const texts = Object.fromEntries(rules.map(({ id, title }) => [id, title]));
   return `globalThis.sentinelsimRules = ${JSON.stringify(texts)};\n`;
 }
 
-const LESSONS = 'examples/lessons';
+const LESSONS_FOLDER = 'examples/lessons';
 
-/** A script for each lesson, and one that lists them. */
+/** Writes one script per lesson, and one that lists all lessons. */
 function writeLessons(folder: string): void {
   mkdirSync(`${folder}/lessons`, { recursive: true });
-  const names = readdirSync(LESSONS).filter((name) => name.endsWith('.md'));
+  const names = readdirSync(LESSONS_FOLDER).filter((name) => name.endsWith('.md'));
   const lessons = names.sort().map((name): Listed => {
-    const exhibit = loadLesson(`${LESSONS}/${name}`, prepare);
+    const labInput = loadLesson(`${LESSONS_FOLDER}/${name}`, prepare);
     const file = `lessons/${name.replace(/\.md$/, '.js')}`;
-    writeFileSync(`${folder}/${file}`, exhibitScript(exhibit));
-    return { title: exhibit.title, file };
+    writeFileSync(`${folder}/${file}`, exhibitScript(labInput));
+    return { title: labInput.title, file };
   });
   writeFileSync(`${folder}/lessons.js`, listScript(lessons, 'Lesson'));
 }
 
-/** Text inside of a script element must not end it. */
-const inElement = (code: string) => code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
+/** Escapes code so that it cannot end the inline script element. */
+const escapeInlineScript = (code: string) =>
+  code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
 
 export async function buildLab(folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
-  const script = await bundled({
-    entryPoints: [`${PAGE}/main.tsx`],
+  const script = await bundle({
+    entryPoints: [`${PAGE_FOLDER}/main.tsx`],
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    plugins: [withoutRare, standIns],
+    plugins: [lazyModuleShims, nodeShims],
   });
-  const style = await transform(readFileSync(`${PAGE}/style.css`, 'utf8'), { loader: 'css', minify: true });
-  const page = readFileSync(`${PAGE}/index.html`, 'utf8')
+  const style = await transform(readFileSync(`${PAGE_FOLDER}/style.css`, 'utf8'), {
+    loader: 'css',
+    minify: true,
+  });
+  const page = readFileSync(`${PAGE_FOLDER}/index.html`, 'utf8')
     .replace('/*style*/', () => style.code.trim())
-    .replace('/*script*/', () => inElement(script));
+    .replace('/*script*/', () => escapeInlineScript(script));
   writeFileSync(`${folder}/index.html`, page);
   writeLessons(folder);
   writeFileSync(
     `${folder}/libraries.js`,
-    await rareScript('models/client/libraries/index.ts', 'sentinelsimLibraries'),
+    await lazyModuleScript('models/client/libraries/index.ts', 'sentinelsimLibraries'),
   );
-  writeFileSync(`${folder}/typed.js`, await rareScript('src/ui/lab/typed.ts', 'sentinelsimTyped'));
+  writeFileSync(`${folder}/typed.js`, await lazyModuleScript('src/ui/lab/typed.ts', 'sentinelsimTyped'));
   writeFileSync(`${folder}/rules.js`, rulesScript());
-  const files = await bundled({
+  const files = await bundle({
     entryPoints: ['src/ui/lab/files.ts'],
     globalName: 'sentinelsimFiles',
-    plugins: [standIns],
+    plugins: [nodeShims],
   });
   writeFileSync(`${folder}/files.js`, files);
   writeFileSync(`${folder}/start.js`, exhibitScript(ownExhibit(prepare('examples/redis-ha'), 1)));

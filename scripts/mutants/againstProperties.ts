@@ -1,4 +1,4 @@
-/** Which properties catch a mutant. */
+/** Finds the properties that catch a mutant. */
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -8,56 +8,56 @@ import { mutated, ROOT } from './apply.ts';
 import type { Mutant } from './mutant.ts';
 import { NEVER_ENDS } from './outcome.ts';
 
-const JUDGE = fileURLToPath(new URL('judge.ts', import.meta.url));
-/** Below node_modules, so that packages are found from there. */
-const FOLDER = `${ROOT}node_modules/.cache/mutants`;
-/** Between two runs, each of which takes well under a second on any machine. */
-const PATIENCE_MS = 120_000;
+const RUNNER = fileURLToPath(new URL('./judge.ts', import.meta.url));
+/** Output folder for bundles. Inside node_modules, so that their package imports resolve. */
+const BUNDLE_FOLDER = `${ROOT}node_modules/.cache/mutants`;
+/** Maximum wait for the next run to finish. A run normally takes well under a second. */
+const RUN_TIMEOUT_MS = 120_000;
 
-function faultIn(mutant: Mutant): Plugin {
-  const place = `${ROOT}${mutant.file}`;
+function mutationPlugin(mutant: Mutant): Plugin {
+  const mutatedPath = `${ROOT}${mutant.file}`;
   return {
     name: 'fault',
     setup({ onLoad }) {
       onLoad({ filter: /\.ts$/ }, ({ path }) =>
-        path === place ? { contents: mutated(mutant, readFileSync(path, 'utf8')), loader: 'ts' } : null,
+        path === mutatedPath ? { contents: mutated(mutant, readFileSync(path, 'utf8')), loader: 'ts' } : null,
       );
     },
   };
 }
 
-/** The judge together with the faulty models; the path of the bundle. */
+/** Bundles the property runner with the mutated models and returns the path of the bundle. */
 async function bundle(mutant: Mutant | null): Promise<string> {
-  mkdirSync(FOLDER, { recursive: true });
-  const outfile = `${FOLDER}/${mutant?.id ?? 'none'}.mjs`;
+  mkdirSync(BUNDLE_FOLDER, { recursive: true });
+  const outfile = `${BUNDLE_FOLDER}/${mutant?.id ?? 'none'}.mjs`;
   await build({
-    entryPoints: [JUDGE],
+    entryPoints: [RUNNER],
     outfile,
     bundle: true,
     platform: 'node',
     target: 'node20',
     format: 'esm',
     packages: 'external',
-    plugins: mutant === null ? [] : [faultIn(mutant)],
+    plugins: mutant === null ? [] : [mutationPlugin(mutant)],
   });
   return outfile;
 }
 
-/** Names of the properties that catch the mutant, sorted; of the models as they are for null. */
+/** Sorted names of the properties that catch the mutant. Pass null to run the unmodified models. */
 export async function caughtByProperties(mutant: Mutant | null): Promise<string[]> {
   const child = spawn(process.execPath, [await bundle(mutant)], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   const names = new Set<string>();
-  const giveUp = () => {
+  const onTimeout = () => {
     names.add(NEVER_ENDS);
     child.kill('SIGKILL');
   };
-  let timer = setTimeout(giveUp, PATIENCE_MS);
+  let timer = setTimeout(onTimeout, RUN_TIMEOUT_MS);
   for await (const line of createInterface({ input: child.stdout })) {
     clearTimeout(timer);
-    timer = setTimeout(giveUp, PATIENCE_MS);
+    timer = setTimeout(onTimeout, RUN_TIMEOUT_MS);
     for (const name of line.split(' ')) if (name !== '') names.add(name);
   }
   clearTimeout(timer);

@@ -1,4 +1,7 @@
-/** Which test catches a mutant that no property catches: the likely ones first, the dear ones last. */
+/**
+ * Finds a test that catches a mutant which no property catches. Runs the most likely tests first and the
+ * slowest last.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,33 +13,41 @@ import { NEVER_ENDS } from './outcome.ts';
 
 const VITEST = `${ROOT}node_modules/vitest/vitest.mjs`;
 const CONFIG = 'scripts/mutants/vitest.config.ts';
-/** For one stage, whose tests take a minute at most on any machine that is not busy with something else. */
-const PATIENCE_MS = 900_000;
+/** Timeout for one stage. A stage takes at most a minute on an idle machine. */
+const STAGE_TIMEOUT_MS = 900_000;
 
 const testsByRule = new Map(ruleCoverage(ROOT).rows.map(({ id, tests }) => [id, tests]));
 
-/** Tests of the whole, after those of the room; none that starts another copy of the models, which has no fault. */
-const OF_THE_WHOLE = [
+/**
+ * Integration tests, run after the mutated folder's own tests. Excludes tests that start a separate,
+ * unmutated copy of the models.
+ */
+const INTEGRATION_TESTS = [
   'test/conformance/redis-suite',
   'test/engine',
   ...['expectations', 'fork', 'lateness', 'losses', 'timeline'].map((name) => `test/simulation/run/${name}`),
   'test/examples/scenarios',
   'test/examples/surprises',
-  'test/properties/ticks',
+  'test/properties/ticks.test.ts',
 ];
-const DEAR = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
+const SLOW_TESTS = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
 
-/** Files and folders for the stages: what carries the rule or mirrors the file, the room's folder, the whole, the dear ones. */
+/**
+ * Test paths for each stage: tests that name the rule or mirror the mutated file, all tests of its folder,
+ * integration tests, slow tests.
+ */
 function stagesFor({ file, rule }: Mutant): string[][] {
   const folder = `test/models/${file.split('/')[1]}`;
   const mirrored = `${folder}/${basename(file, '.ts')}.test.ts`;
-  const near = [mirrored, ...(testsByRule.get(rule) ?? [])].filter(
+  const relatedTests = [mirrored, ...(testsByRule.get(rule) ?? [])].filter(
     (path) => path.startsWith(`${folder}/`) && existsSync(`${ROOT}${path}`),
   );
-  return [[...new Set(near)], [folder], OF_THE_WHOLE, DEAR].filter(({ length }) => length > 0);
+  return [[...new Set(relatedTests)], [folder], INTEGRATION_TESTS, SLOW_TESTS].filter(
+    ({ length }) => length > 0,
+  );
 }
 
-interface Report {
+interface VitestReport {
   readonly testResults: readonly {
     readonly name: string;
     readonly message: string;
@@ -44,8 +55,8 @@ interface Report {
   }[];
 }
 
-/** The first failure in vitest's report as `file › title`, or null. */
-function firstFailure({ testResults }: Report): string | null {
+/** The first failure in a Vitest report, as `file › title`. Null if there is none. */
+function firstFailure({ testResults }: VitestReport): string | null {
   for (const { name, message, assertionResults } of testResults) {
     const file = name.replace(ROOT, '');
     const failed = assertionResults.find(({ status }) => status === 'failed');
@@ -55,39 +66,41 @@ function firstFailure({ testResults }: Report): string | null {
   return null;
 }
 
-/** What fails first in these files with the mutant, or null. */
-async function failureIn(files: readonly string[], mutant: Mutant): Promise<string | null> {
+/** Runs these test files with the mutant applied and returns the first failure. Null if all pass. */
+async function runTests(files: readonly string[], mutant: Mutant): Promise<string | null> {
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const outputFile = join(folder, 'report.json');
-  const words = ['run', '--config', CONFIG, '--bail', '1', '--reporter', 'json', '--outputFile', outputFile];
-  const child = spawn(process.execPath, [VITEST, ...words, ...files], {
+  const args = ['run', '--config', CONFIG, '--bail', '1', '--reporter', 'json', '--outputFile', outputFile];
+  const child = spawn(process.execPath, [VITEST, ...args, ...files], {
     cwd: ROOT,
     env: { ...process.env, MUTANT: mutant.id },
     stdio: 'ignore',
   });
-  let ended = true;
+  let finishedInTime = true;
   const timer = setTimeout(() => {
-    ended = false;
+    finishedInTime = false;
     child.kill('SIGKILL');
-  }, PATIENCE_MS);
+  }, STAGE_TIMEOUT_MS);
   const status = await new Promise<number | null>((resolve) => child.on('close', resolve));
   clearTimeout(timer);
-  const report = existsSync(outputFile) ? (JSON.parse(readFileSync(outputFile, 'utf8')) as Report) : null;
+  const report = existsSync(outputFile)
+    ? (JSON.parse(readFileSync(outputFile, 'utf8')) as VitestReport)
+    : null;
   rmSync(folder, { recursive: true });
-  if (!ended) return NEVER_ENDS;
+  if (!finishedInTime) return NEVER_ENDS;
   if (status === 0) return null;
   if (report === null)
     throw new Error(`vitest failed without a report with ${mutant.id} in ${files.join(', ')}`);
   return firstFailure(report) ?? '(vitest)';
 }
 
-/** The test that catches the mutant, or null. */
+/** The first test that catches the mutant. Null if none does. */
 export async function caughtByTests(
   mutant: Mutant,
   stages = Number.POSITIVE_INFINITY,
 ): Promise<string | null> {
   for (const files of stagesFor(mutant).slice(0, stages)) {
-    const failure = await failureIn(files, mutant);
+    const failure = await runTests(files, mutant);
     if (failure !== null) return failure;
   }
   return null;

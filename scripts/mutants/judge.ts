@@ -1,6 +1,7 @@
 /**
- * Runs the properties against the models that it is bundled with; a process of its own, since a mutant may never end. Writes a line for
- * each run, with the names of the properties that this run is the first to break.
+ * Checks the properties against the (mutated) models that this file is bundled with. Runs as a separate
+ * process, because a mutant may loop forever. Prints one line per run, with the properties that this run is
+ * the first to violate.
  */
 
 import { catalogue } from '../../properties/catalogue.ts';
@@ -9,20 +10,20 @@ import type { ArbitraryRun } from '../../properties/index.ts';
 import { THROWS } from './outcome.ts';
 import { plannedRuns } from './plan.ts';
 
-/** They judge the machine around the models, by simulating again. */
-const OF_THE_MACHINE = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
-/** How many runs follow the first that breaks a property, to see which others do. */
-const RUNS_AFTER_THE_FIRST = 25;
-/** Ten times what all planned runs take with the models as they are. */
-const MOST_EVENTS = 80_000_000;
+/** Excluded properties: they check the engine by simulating again, not the models. */
+const ENGINE_PROPERTIES = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
+/** Number of further runs after the first violation, to find other properties that catch the mutant. */
+const RUNS_AFTER_FIRST_VIOLATION = 25;
+/** Event budget: ten times what all planned runs need with the unmodified models. */
+const MAX_EVENTS = 80_000_000;
 
-let followed = catalogue.filter(({ name, holds }) => holds && !OF_THE_MACHINE.includes(name));
+let remainingProperties = catalogue.filter(({ name, holds }) => holds && !ENGINE_PROPERTIES.includes(name));
 let events = 0;
 
-/** The names of what this run breaks. */
-function broken({ prepared, seed }: ArbitraryRun): string[] {
+/** Names of the properties that this run violates. */
+function violatedProperties({ prepared, seed }: ArbitraryRun): string[] {
   try {
-    const { judgements, handledEvents } = checkRun(prepared, seed, followed);
+    const { judgements, handledEvents } = checkRun(prepared, seed, remainingProperties);
     events += handledEvents;
     return judgements
       .filter(({ verdict }) => verdict.violation !== null)
@@ -32,13 +33,16 @@ function broken({ prepared, seed }: ArbitraryRun): string[] {
   }
 }
 
-const all = new Set<string>();
-let left = Number.POSITIVE_INFINITY;
+const violated = new Set<string>();
+let runsLeft = Number.POSITIVE_INFINITY;
 for (const run of plannedRuns()) {
-  const fresh = broken(run).filter((name) => !all.has(name));
-  for (const name of fresh) all.add(name);
-  followed = followed.filter(({ name }) => !all.has(name));
-  process.stdout.write(`${fresh.join(' ')}\n`);
-  left = Math.min(left - 1, all.size > 0 ? RUNS_AFTER_THE_FIRST : Number.POSITIVE_INFINITY);
-  if (left <= 0 || events > MOST_EVENTS) break;
+  const newlyViolated = violatedProperties(run).filter((name) => !violated.has(name));
+  for (const name of newlyViolated) violated.add(name);
+  remainingProperties = remainingProperties.filter(({ name }) => !violated.has(name));
+  process.stdout.write(`${newlyViolated.join(' ')}\n`);
+  runsLeft = Math.min(
+    runsLeft - 1,
+    violated.size > 0 ? RUNS_AFTER_FIRST_VIOLATION : Number.POSITIVE_INFINITY,
+  );
+  if (runsLeft <= 0 || events > MAX_EVENTS) break;
 }

@@ -1,4 +1,6 @@
-/** The hand-written faults, in the order of docs/rules.md. */
+/**
+ * All individually written mutants (as opposed to Stryker's generated ones), in the order of docs/rules.md.
+ */
 import { aftermath } from './list/aftermath.ts';
 import { clocksAndLinks } from './list/clocksAndLinks.ts';
 import { elections } from './list/elections.ts';

@@ -1,20 +1,20 @@
-/** A deliberate fault in a model: one place of one file, said in other words. */
+/** A mutant: a deliberate bug in a model, defined as one text replacement in one file. */
 
 export interface Mutant {
-  /** What is wrong, in a few words joined by hyphens. */
+  /** Short kebab-case description of the bug. */
   readonly id: string;
-  /** Under `models/`, from the root of the repository. */
+  /** Path from the repository root, under `models/`. */
   readonly file: string;
-  /** Stands exactly once in the file. */
+  /** Text to replace. Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
-  /** The rule of docs/rules.md that it breaks. */
+  /** Id of the rule in docs/rules.md that the mutant breaks. */
   readonly rule: string;
-  /** What is wrong, in one line. */
+  /** One-line description of the bug. */
   readonly wrong: string;
 }
 
-/** Faults of one file. */
+/** Defines the mutants of one file. `file` is relative to `models/`. */
 export function mutantsOf(file: string, mutants: readonly Omit<Mutant, 'file'>[]): Mutant[] {
   return mutants.map((mutant) => ({ ...mutant, file: `models/${file}` }));
 }

@@ -1,16 +1,19 @@
-/** What became of a mutant. */
+/** The outcome of testing a mutant, and summary figures over all outcomes. */
 import type { Mutant } from './mutant.ts';
 
-/** In place of a property: the model threw an error of its own. */
+/** Reported instead of a property name if the mutated model threw an error. */
 export const THROWS = '(throws)';
-/** In place of a property or test: the simulation did not come to an end. */
+/** Reported instead of a property or test name if the simulation timed out. */
 export const NEVER_ENDS = '(never-ends)';
 
 export interface Outcome {
   readonly mutant: Mutant;
-  /** Properties that caught it; empty: none did. */
+  /** Names of the properties that caught the mutant. Empty if none did. */
   readonly properties: readonly string[];
-  /** The first test that caught it, as `file › title`; null: none did, undefined: they were not asked. */
+  /**
+   * The first test that caught the mutant, as `file › title`. Null if none did, undefined if no tests were
+   * run.
+   */
   readonly test?: string | null;
 }
 
@@ -18,22 +21,22 @@ export function isCaught({ properties, test }: Outcome): boolean {
   return properties.length > 0 || (test !== null && test !== undefined);
 }
 
-/** Share of caught mutants that must be reached. */
+/** Minimum fraction of mutants that must be caught. */
 export const LEAST_SHARE = 0.95;
 
 export function shareCaught(outcomes: readonly Outcome[]): number {
   return outcomes.filter(isCaught).length / outcomes.length;
 }
 
-const percent = (part: number, whole: number) => `${((100 * part) / whole).toFixed(1)} %`;
+const percent = (part: number, total: number) => `${((100 * part) / total).toFixed(1)} %`;
 
-/** `N mutants: ...` in one line. */
+/** One-line summary: `N mutants: ...`. */
 export function summary(outcomes: readonly Outcome[]): string {
   const byProperties = outcomes.filter(({ properties }) => properties.length > 0).length;
   const caught = outcomes.filter(isCaught).length;
-  const whole = outcomes.length;
+  const total = outcomes.length;
   return (
-    `${whole} mutants: ${byProperties} caught by properties (${percent(byProperties, whole)}), ` +
-    `${caught - byProperties} by tests only, ${whole - caught} survived; ${percent(caught, whole)} caught`
+    `${total} mutants: ${byProperties} caught by properties (${percent(byProperties, total)}), ` +
+    `${caught - byProperties} by tests only, ${total - caught} survived; ${percent(caught, total)} caught`
   );
 }

@@ -1,4 +1,4 @@
-/** The table of docs/mutants.md: which mutant is caught by what. */
+/** Reads and writes the table in docs/mutants.md that shows what catches each mutant. */
 import { MUTANTS } from './list.ts';
 import type { Mutant } from './mutant.ts';
 import type { Outcome } from './outcome.ts';
@@ -11,7 +11,7 @@ const BY_TEST = 'test ';
 const SURVIVES = 'survives';
 const NOT_RUN = 'not run';
 
-/** What a page says about each mutant, as it stands in the last column. */
+/** By mutant id: the text of the table's last column, "caught by". */
 export type Verdicts = ReadonlyMap<string, string>;
 
 export function readVerdicts(page: string): Verdicts {
@@ -19,10 +19,10 @@ export function readVerdicts(page: string): Verdicts {
   return new Map([...table.split(END)[0]!.matchAll(ROW)].map(([, id, verdict]) => [id!, verdict!]));
 }
 
-/** The properties that caught a mutant, by its last column. */
+/** Names of the properties in a "caught by" cell. Empty if no property caught the mutant. */
 export function propertiesIn(verdict: string): string[] {
-  const others = verdict.startsWith(BY_TEST) || verdict.startsWith(SURVIVES) || verdict === NOT_RUN;
-  return others ? [] : verdict.split(', ');
+  const isNotByProperty = verdict.startsWith(BY_TEST) || verdict.startsWith(SURVIVES) || verdict === NOT_RUN;
+  return isNotByProperty ? [] : verdict.split(', ');
 }
 
 export function survives(verdict: string): boolean {
@@ -39,24 +39,24 @@ function verdictOf({ mutant, properties, test }: Outcome): string {
     .replace(/\.test\.ts$/, '')}`;
 }
 
-function row({ id, wrong, rule }: Mutant, verdict: string): string {
+function formatRow({ id, wrong, rule }: Mutant, verdict: string): string {
   return `| \`${id}\` | ${wrong} | ${rule} | ${verdict} |`;
 }
 
-const percent = (part: number, whole: number) => `${((100 * part) / whole).toFixed(1)} %`;
+const percent = (part: number, total: number) => `${((100 * part) / total).toFixed(1)} %`;
 
-function scores(verdicts: readonly string[]): string {
-  const whole = verdicts.length;
+function formatScores(verdicts: readonly string[]): string {
+  const total = verdicts.length;
   const byProperties = verdicts.filter((verdict) => propertiesIn(verdict).length > 0).length;
   const survived = verdicts.filter(survives).length;
   return (
-    `${whole} faults: properties catch ${byProperties} (${percent(byProperties, whole)}), tests alone ` +
-    `${whole - byProperties - survived}, survivors: ${survived}; ${percent(whole - survived, whole)} are caught.`
+    `${total} faults: properties catch ${byProperties} (${percent(byProperties, total)}), tests alone ` +
+    `${total - byProperties - survived}, survivors: ${survived}; ${percent(total - survived, total)} are caught.`
   );
 }
 
-/** How many mutants each property catches, the most first. */
-function byProperty(verdicts: readonly string[]): string[] {
+/** Table rows with the number of mutants that each property catches, highest first. */
+function propertyRows(verdicts: readonly string[]): string[] {
   const counts = new Map<string, number>();
   for (const name of verdicts.flatMap(propertiesIn)) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [...counts]
@@ -64,21 +64,24 @@ function byProperty(verdicts: readonly string[]): string[] {
     .map(([name, count]) => `| ${name} | ${count} |`);
 }
 
-/** The page with the outcomes; what was not run keeps its row, and what is no mutant any more loses it. */
+/**
+ * Returns the page updated with these outcomes. Mutants that were not run keep their rows; rows of deleted
+ * mutants are removed.
+ */
 export function withOutcomes(page: string, outcomes: readonly Outcome[]): string {
   const verdicts = new Map(readVerdicts(page));
   for (const outcome of outcomes) verdicts.set(outcome.mutant.id, verdictOf(outcome));
   const all = MUTANTS.map(({ id }) => verdicts.get(id) ?? NOT_RUN);
   const lines = [
-    scores(all),
+    formatScores(all),
     '',
     '| property | faults it catches |',
     '|---|---|',
-    ...byProperty(all),
+    ...propertyRows(all),
     '',
     '| fault | what is wrong | rule | caught by |',
     '|---|---|---|---|',
-    ...MUTANTS.map((mutant, index) => row(mutant, all[index]!)),
+    ...MUTANTS.map((mutant, index) => formatRow(mutant, all[index]!)),
   ];
   const [before, after] = [page.split(START)[0]!, page.split(END)[1]!];
   return `${before}${START}${lines.join('\n')}\n${END}${after}`;

@@ -1,32 +1,32 @@
-/** The commands that the README shows with their output, and what they print now. */
+/** Finds the README's console blocks and runs their commands to get the current output. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
 export interface ShownBlock {
-  /** As it stands in the README, with its fences. */
+  /** The whole block as it appears in the README, including its fences. */
   readonly block: string;
   readonly command: string;
-  /** The output that stands there. */
+  /** The output that the README currently shows. */
   readonly shown: string;
   readonly printed: string;
 }
 
-/** Lines that tell the speed of a machine, and the last lines of an account, which end with it. */
-const MACHINE = /^(speed {6}|again {5}|.* simulated in ).*\n?/gm;
+/** Matches machine-dependent lines: speed figures, and the last line of a run report, which ends with one. */
+const MACHINE_DEPENDENT_LINES = /^(speed {6}|again {5}|.* simulated in ).*\n?/gm;
 
-/** Runs the command in an empty folder that has only the examples: it may save files. */
+/** Runs the command in a temporary folder that contains only the examples, because it may write files. */
 function outputOf(command: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-readme-'));
   symlinkSync(resolve('examples'), join(folder, 'examples'));
-  const words = command.split(' ').slice(2);
-  const { stdout } = spawnSync('node', [resolve('dist/cli.js'), ...words, '--no-color'], {
+  const args = command.split(' ').slice(2);
+  const { stdout } = spawnSync('node', [resolve('dist/cli.js'), ...args, '--no-color'], {
     cwd: folder,
     encoding: 'utf8',
   });
   rmSync(folder, { recursive: true });
-  return stdout.replace(MACHINE, '').trimEnd();
+  return stdout.replace(MACHINE_DEPENDENT_LINES, '').trimEnd();
 }
 
 export function shownBlocks(readme: string): ShownBlock[] {

@@ -1,14 +1,14 @@
-/** The rules of the protocol and its quirks, read from docs/rules.md. */
+/** Parses the protocol rules and quirks in docs/rules.md. */
 import { idsIn } from './ids.ts';
 
 export interface Rule {
   readonly id: string;
   readonly title: string;
-  /** Rules that this one is a consequence of; empty: it has to be implemented itself. */
+  /** Ids of the rules that this rule follows from. Empty if it needs its own implementation. */
   readonly follows: readonly string[];
 }
 
-/** An oddity that follows from rules, with its number in the list. */
+/** Surprising behaviour that follows from the rules, with its number in the list of quirks. */
 export interface Quirk {
   readonly number: number;
   readonly title: string;
@@ -22,18 +22,18 @@ export interface Catalogue {
 const RULE = /^- \*\*([^*]+)\*\* (.+?)(?: ← (.+))?$/;
 const QUIRK = /^(\d+)\. (.+)$/;
 
-/** @throws Error at a list item that is neither a rule nor a quirk, and at an id that stands twice. */
+/** @throws Error if a list item is neither a rule nor a quirk, or if an id occurs twice. */
 export function readCatalogue(text: string): Catalogue {
   const rules: Rule[] = [];
   const quirks: Quirk[] = [];
-  const known = new Set<string>();
+  const seenIds = new Set<string>();
   for (const [index, line] of text.split('\n').entries()) {
     const rule = RULE.exec(line);
     const quirk = QUIRK.exec(line);
     if (rule !== null) {
       const id = rule[1]!;
-      if (known.has(id)) throw new Error(`docs/rules.md:${index + 1}: ${id} stands twice`);
-      known.add(id);
+      if (seenIds.has(id)) throw new Error(`docs/rules.md:${index + 1}: ${id} stands twice`);
+      seenIds.add(id);
       rules.push({ id, title: rule[2]!, follows: idsIn(rule[3] ?? '') });
     } else if (quirk !== null) {
       quirks.push({ number: Number(quirk[1]), title: quirk[2]! });

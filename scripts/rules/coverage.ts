@@ -1,4 +1,7 @@
-/** Which rules are implemented and tested, which are declared unmodelled, and what is missing. */
+/**
+ * Computes the coverage of docs/rules.md: which rules are implemented and tested, which are declared as not
+ * modelled, and which are missing.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Catalogue, readCatalogue } from './catalogue.ts';
@@ -6,15 +9,15 @@ import { idsIn } from './ids.ts';
 import { readSources, testTitles, withoutTexts } from './sources.ts';
 
 export interface Evidence {
-  /** Rule id → files of models/ and src/ that cite it in a comment. */
+  /** By rule id: the files in models/ and src/ that cite the rule in a comment. */
   readonly files: ReadonlyMap<string, readonly string[]>;
-  /** Rule id → files with a test that carries it in its title. */
+  /** By rule id: the files with a test that has the id in its title. */
   readonly tests: ReadonlyMap<string, readonly string[]>;
-  /** Numbers of the quirks that a test names. */
+  /** Numbers of the quirks that a test title names. */
   readonly quirks: ReadonlySet<number>;
-  /** Rule id → why it is not modelled. */
+  /** By rule id: why the rule is not modelled. */
   readonly unmodelled: ReadonlyMap<string, string>;
-  /** Rule id → what of it is not modelled. */
+  /** By rule id: which part of the rule is not modelled. */
   readonly inPart: ReadonlyMap<string, string>;
 }
 
@@ -23,38 +26,41 @@ export type Standing = 'tested' | 'follows' | 'unmodelled' | 'missing';
 export interface Row {
   readonly id: string;
   readonly title: string;
-  readonly standing: Standing;
+  readonly status: Standing;
   readonly files: readonly string[];
   readonly tests: readonly string[];
   readonly follows: readonly string[];
-  /** Why it is not modelled; empty unless it is declared so. */
+  /** Why the rule is not modelled. Empty unless docs/fidelity.md declares it as not modelled. */
   readonly reason: string;
-  /** Something of it is declared unmodelled. */
+  /** True if part of the rule is declared as not modelled. */
   readonly inPart: boolean;
 }
 
 export interface Coverage {
   readonly rows: readonly Row[];
   readonly quirks: number;
-  /** Everything that is not as it should be, a line each; empty: all is covered. */
+  /** One line per coverage problem. Empty if everything is covered. */
   readonly faults: readonly string[];
 }
 
-function add<Key>(table: Map<Key, string[]>, key: Key, value: string): void {
+function addTo<Key>(table: Map<Key, string[]>, key: Key, value: string): void {
   const values = table.get(key);
   if (values === undefined) table.set(key, [value]);
   else values.push(value);
 }
 
-/** What stands under a heading, up to the next one of the same depth. */
-function under(heading: string, text: string): string {
+/** The Markdown text under a heading, up to the next heading of the same level. */
+function sectionText(heading: string, text: string): string {
   const [, rest = ''] = `\n${text}`.split(`\n${heading}\n`);
   return rest.split(`\n${heading.split(' ')[0]} `)[0]!;
 }
 
-/** `- S-SCRIPT-3..6: reason`, in a list of the section "Rules" of docs/fidelity.md; a reason may go on in indented lines. */
+/**
+ * Parses one list in the "Rules" section of docs/fidelity.md into reasons by rule id. An item looks like `-
+ * S-SCRIPT-3..6: reason` and may continue on indented lines.
+ */
 export function readDeclared(text: string, heading: 'Not modelled' | 'In part'): Map<string, string> {
-  const list = under(`### ${heading}`, under('## Rules', text));
+  const list = sectionText(`### ${heading}`, sectionText('## Rules', text));
   const reasons = new Map<string, string>();
   for (const [, ids, reason] of list.matchAll(/^- ([^:]+): ([^\n]+(?:\n {2}[^\n]+)*)/gm)) {
     for (const id of idsIn(ids!)) reasons.set(id, reason!.replaceAll(/\s+/g, ' '));
@@ -66,17 +72,19 @@ function quirksIn(title: string): number[] {
   return [...title.matchAll(/\bquirk (\d+)\b/g)].map(([, number]) => Number(number));
 }
 
-/** @param root folder of the project */
+/**
+ * Collects the rule citations in sources, test titles and docs/fidelity.md under the project folder `root`.
+ */
 export function collectEvidence(root: string): Evidence {
   const files = new Map<string, string[]>();
   const tests = new Map<string, string[]>();
   const quirks = new Set<number>();
   for (const source of [...readSources(root, 'models'), ...readSources(root, 'src')]) {
-    for (const id of idsIn(withoutTexts(source))) add(files, id, source.path);
+    for (const id of idsIn(withoutTexts(source))) addTo(files, id, source.path);
   }
   for (const source of readSources(root, 'test').filter(({ path }) => path.endsWith('.test.ts'))) {
     for (const title of testTitles(source)) {
-      for (const id of idsIn(title)) add(tests, id, source.path);
+      for (const id of idsIn(title)) addTo(tests, id, source.path);
       for (const number of quirksIn(title)) quirks.add(number);
     }
   }
@@ -85,32 +93,34 @@ export function collectEvidence(root: string): Evidence {
   return { files, tests, quirks, unmodelled, inPart: readDeclared(fidelity, 'In part') };
 }
 
-function standingOf(row: Omit<Row, 'standing'>): Standing {
+function statusOf(row: Omit<Row, 'status'>): Standing {
   if (row.reason !== '') return 'unmodelled';
   if (row.tests.length === 0) return 'missing';
   if (row.files.length > 0) return 'tested';
   return row.follows.length > 0 ? 'follows' : 'missing';
 }
 
-function rowsOf({ rules }: Catalogue, evidence: Evidence): Row[] {
+function rowsOf({ rules }: Catalogue, citations: Evidence): Row[] {
   return rules.map(({ id, title, follows }) => {
-    const files = evidence.files.get(id) ?? [];
-    const tests = evidence.tests.get(id) ?? [];
-    const reason = evidence.unmodelled.get(id) ?? '';
-    const row = { id, title, follows, files, tests, reason, inPart: evidence.inPart.has(id) };
-    return { ...row, standing: standingOf(row) };
+    const files = citations.files.get(id) ?? [];
+    const tests = citations.tests.get(id) ?? [];
+    const reason = citations.unmodelled.get(id) ?? '';
+    const row = { id, title, follows, files, tests, reason, inPart: citations.inPart.has(id) };
+    return { ...row, status: statusOf(row) };
   });
 }
 
-function faultOf(row: Row, rows: ReadonlyMap<string, Row>): string | null {
+function findProblem(row: Row, rows: ReadonlyMap<string, Row>): string | null {
   const { id, files, tests, follows } = row;
-  if (row.standing === 'unmodelled') {
-    const done = files.length > 0 && tests.length > 0;
-    return done ? `${id} is declared unmodelled, but ${files[0]} cites it and ${tests[0]} tests it` : null;
+  if (row.status === 'unmodelled') {
+    const isImplemented = files.length > 0 && tests.length > 0;
+    return isImplemented
+      ? `${id} is declared unmodelled, but ${files[0]} cites it and ${tests[0]} tests it`
+      : null;
   }
-  const absent = follows.filter((other) => !['tested', 'follows'].includes(rows.get(other)?.standing ?? ''));
+  const absent = follows.filter((other) => !['tested', 'follows'].includes(rows.get(other)?.status ?? ''));
   if (absent.length > 0) return `${id} is said to follow from ${absent.join(', ')}, which no test holds`;
-  if (row.standing !== 'missing') return null;
+  if (row.status !== 'missing') return null;
   const lacks = [
     ...(files.length === 0 && follows.length === 0 ? ['no comment in models/ or src/ cites it'] : []),
     ...(tests.length === 0 ? ['no title of a test carries it'] : []),
@@ -118,30 +128,30 @@ function faultOf(row: Row, rows: ReadonlyMap<string, Row>): string | null {
   return `${id} (${row.title}): ${lacks.join('; ')}`;
 }
 
-/** Ids that stand somewhere but not in the catalogue, which is how a slip of the pen shows. */
-function strangers({ rules }: Catalogue, { files, tests, unmodelled, inPart }: Evidence): string[] {
+/** Reports cited ids that are not in the catalogue, which usually means a typo. */
+function findUnknownIds({ rules }: Catalogue, { files, tests, unmodelled, inPart }: Evidence): string[] {
   const known = new Set(rules.map(({ id }) => id));
-  const places = [...files, ...tests].map(([id, paths]) => [id, paths[0]!] as const);
+  const cited = [...files, ...tests].map(([id, paths]) => [id, paths[0]!] as const);
   const declared = [...unmodelled.keys(), ...inPart.keys()].map((id) => [id, 'docs/fidelity.md'] as const);
-  return [...places, ...declared]
+  return [...cited, ...declared]
     .filter(([id]) => !known.has(id))
     .map(([id, path]) => `${path} names ${id}, which is not in docs/rules.md`);
 }
 
-/** Judges a catalogue by the evidence. */
-export function judge(catalogue: Catalogue, evidence: Evidence): Coverage {
-  const rows = rowsOf(catalogue, evidence);
+/** Computes the coverage of a rule catalogue from the collected citations. */
+export function judge(catalogue: Catalogue, citations: Evidence): Coverage {
+  const rows = rowsOf(catalogue, citations);
   const byId = new Map(rows.map((row) => [row.id, row]));
-  const untested = catalogue.quirks.filter(({ number }) => !evidence.quirks.has(number));
-  const faults = [
-    ...rows.map((row) => faultOf(row, byId)).filter((fault) => fault !== null),
+  const untested = catalogue.quirks.filter(({ number }) => !citations.quirks.has(number));
+  const problems = [
+    ...rows.map((row) => findProblem(row, byId)).filter((problem) => problem !== null),
     ...untested.map(({ number, title }) => `quirk ${number} (${title}): no title of a test names it`),
-    ...strangers(catalogue, evidence),
+    ...findUnknownIds(catalogue, citations),
   ];
-  return { rows, quirks: catalogue.quirks.length - untested.length, faults };
+  return { rows, quirks: catalogue.quirks.length - untested.length, faults: problems };
 }
 
-/** The coverage of the project in this folder. */
+/** Computes the rule coverage of the project in the folder `root`. */
 export function ruleCoverage(root: string): Coverage {
   const catalogue = readCatalogue(readFileSync(join(root, 'docs/rules.md'), 'utf8'));
   return judge(catalogue, collectEvidence(root));

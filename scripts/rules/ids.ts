@@ -1,10 +1,13 @@
-/** Rule ids in a text: `S-VOTE-3`, `S-CMD-PING`, and ranges such as `S-SCRIPT-3..6`. */
+/** Finds rule ids in text: `S-VOTE-3`, `S-CMD-PING`, and ranges such as `S-SCRIPT-3..6`. */
 
 const ID = /\b(S-CMD-[A-Z]+(?:-\d+)?|[SR]-[A-Z]+-\d+[a-z]?)(?:\.\.(\d+))?/g;
 const NUMBERED = /^(.*-)(\d+)$/;
 
-/** `S-SCRIPT-3` up to number 6. Anything that cannot be counted up stands for itself. */
-function expand(first: string, last: string | undefined): string[] {
+/**
+ * Expands a range, such as `S-SCRIPT-3` to number 6, into single ids. An id without a trailing number is
+ * returned unchanged.
+ */
+function expandRange(first: string, last: string | undefined): string[] {
   const match = NUMBERED.exec(first);
   if (last === undefined || match === null) return [first];
   const from = Number(match[2]);
@@ -12,7 +15,7 @@ function expand(first: string, last: string | undefined): string[] {
   return Array.from({ length: count }, (_, index) => `${match[1]}${from + index}`);
 }
 
-/** Every id in a text once, ranges written out, in the order in which they first appear. */
+/** The distinct rule ids in a text, with ranges expanded, in order of first appearance. */
 export function idsIn(text: string): string[] {
-  return [...new Set([...text.matchAll(ID)].flatMap(([, first, last]) => expand(first!, last)))];
+  return [...new Set([...text.matchAll(ID)].flatMap(([, first, last]) => expandRange(first!, last)))];
 }

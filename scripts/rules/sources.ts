@@ -1,15 +1,15 @@
-/** What TypeScript sources say about rules: ids cited in comments, and titles of tests. */
+/** Scans TypeScript sources for the two places where rules are cited: comments and test titles. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 
 export interface Source {
-  /** Relative to the root, with slashes. */
+  /** Relative to the project root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
 
-/** Every TypeScript file below a folder of the root, in order of its path. */
+/** Reads every TypeScript file under `root/folder`, sorted by path. */
 export function readSources(root: string, folder: string): Source[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
@@ -22,7 +22,7 @@ function parse({ path, text }: Source): ts.SourceFile {
   return ts.createSourceFile(path, text, ts.ScriptTarget.ESNext, true);
 }
 
-function isText(node: ts.Node): boolean {
+function isTextLiteral(node: ts.Node): boolean {
   return (
     ts.isStringLiteralLike(node) ||
     ts.isTemplateHead(node) ||
@@ -31,29 +31,35 @@ function isText(node: ts.Node): boolean {
   );
 }
 
-/** The source without its texts: an id that is left stands in a comment, so what is only printed cites nothing. */
+/**
+ * Blanks out string, template and regex literals, so that any remaining rule id is in a comment. Ids that are
+ * only printed do not count as citations.
+ */
 export function withoutTexts(source: Source): string {
-  let kept = source.text;
+  let text = source.text;
   const visit = (node: ts.Node): void => {
-    if (!isText(node)) {
+    if (!isTextLiteral(node)) {
       ts.forEachChild(node, visit);
       return;
     }
     const blank = ' '.repeat(node.end - node.getStart());
-    kept = kept.slice(0, node.getStart()) + blank + kept.slice(node.end);
+    text = text.slice(0, node.getStart()) + blank + text.slice(node.end);
   };
   visit(parse(source));
-  return kept;
+  return text;
 }
 
 const TEST_FUNCTIONS = ['it', 'test'];
-const IDLE = ['skip', 'todo', 'fails'];
+const SKIP_MODIFIERS = ['skip', 'todo', 'fails'];
 
-/** `it`, `test.each([...])`, `describe.skip` as its words: `['test', 'each']`. */
-function calleeWords(callee: ts.Expression): string[] {
+/**
+ * Splits a callee such as `it`, `describe.skip` or `test.each([...])` into its names, such as `['test',
+ * 'each']`.
+ */
+function calleeNames(callee: ts.Expression): string[] {
   if (ts.isIdentifier(callee)) return [callee.text];
-  if (ts.isPropertyAccessExpression(callee)) return [...calleeWords(callee.expression), callee.name.text];
-  return ts.isCallExpression(callee) ? calleeWords(callee.expression) : [];
+  if (ts.isPropertyAccessExpression(callee)) return [...calleeNames(callee.expression), callee.name.text];
+  return ts.isCallExpression(callee) ? calleeNames(callee.expression) : [];
 }
 
 function titleOf(call: ts.CallExpression): string | null {
@@ -63,31 +69,37 @@ function titleOf(call: ts.CallExpression): string | null {
   return ts.isTemplateExpression(first) ? first.getText().slice(1, -1) : null;
 }
 
-/** `'S-CONF-5: a replica twice'` in a table of tests: the title that `%s` stands for. */
+/**
+ * The title in a row of a table-driven test, such as `'S-CONF-5: a replica twice'`, which replaces `%s`. Null
+ * for any other node.
+ */
 function rowTitle(node: ts.Node): string | null {
   if (!ts.isStringLiteralLike(node) || !/^[SR]-[A-Z0-9-]+: /.test(node.text)) return null;
   const isTitle = ts.isCallExpression(node.parent) && titleOf(node.parent) === node.text;
   return isTitle ? null : node.text;
 }
 
-/** The titles of all tests that run, each with the titles of the groups around it. */
+/**
+ * The titles of all tests that are not skipped, each prefixed with the titles of its enclosing `describe`
+ * blocks.
+ */
 export function testTitles(source: Source): string[] {
   const titles: string[] = [];
   const hasTable = source.text.includes('.each(');
-  const visit = (node: ts.Node, around: string): void => {
-    let inside = around;
+  const visit = (node: ts.Node, parentTitle: string): void => {
+    let fullTitle = parentTitle;
     if (ts.isCallExpression(node)) {
-      const [name = '', ...modifiers] = calleeWords(node.expression);
+      const [name = '', ...modifiers] = calleeNames(node.expression);
       const title = titleOf(node);
       if (title !== null && (name === 'describe' || TEST_FUNCTIONS.includes(name))) {
-        if (modifiers.some((word) => IDLE.includes(word))) return;
-        inside = around === '' ? title : `${around} › ${title}`;
-        if (name !== 'describe') titles.push(inside);
+        if (modifiers.some((modifier) => SKIP_MODIFIERS.includes(modifier))) return;
+        fullTitle = parentTitle === '' ? title : `${parentTitle} › ${title}`;
+        if (name !== 'describe') titles.push(fullTitle);
       }
     }
     const row = hasTable ? rowTitle(node) : null;
     if (row !== null) titles.push(row);
-    ts.forEachChild(node, (child) => visit(child, inside));
+    ts.forEachChild(node, (child) => visit(child, fullTitle));
   };
   visit(parse(source), '');
   return titles;

@@ -1,4 +1,4 @@
-/** The README shows what the program does now. */
+/** Checks that the README's examples match the program's current behaviour. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -8,27 +8,27 @@ import { simulate } from '../../src/simulation/run/simulate.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 
-function blocks(language: string): string[] {
+function codeBlocks(language: string): string[] {
   return [...readme.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(
     ([, text]) => text!,
   );
 }
 
-test('the output of each command stands in the README as the program prints it', () => {
+test('the README shows the current output of each command', () => {
   const shown = shownBlocks(readme);
   expect(shown.map(({ command }) => command.split(' ')[2])).toEqual(['run', 'rehearse', 'test']);
   for (const { shown: text, printed } of shown) expect(text).toBe(printed);
 });
 
-test('the scenario of the README can be run, and its expectation holds', () => {
-  const [text] = blocks('yaml');
+test("the README's scenario runs and its expectation passes", () => {
+  const [text] = codeBlocks('yaml');
   const scenario = parseScenario(text!, 'README.md');
   const { document } = simulate({ scenario, isDeployment: false, path: 'README.md' }, 1);
   expect(document.expectations.map(({ held }) => held)).toEqual([true]);
 });
 
-test('the library example of the README works', () => {
-  const code = blocks('ts').find((text) => text.includes('simulate('));
+test("the README's library example works", () => {
+  const code = codeBlocks('ts').find((text) => text.includes('simulate('));
   const local = code!.replace(
     "'sentinelsim'",
     `'${new URL('../../dist/src/index.js', import.meta.url).href}'`,

@@ -1,4 +1,4 @@
-/** The table of docs/waiting.md; `UPDATE_GOLDEN=1` renews it. */
+/** Checks the table in docs/waiting.md. `UPDATE_GOLDEN=1` regenerates it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
@@ -17,11 +17,13 @@ const FAULTS: Readonly<Record<string, readonly object[]>> = {
 
 const TASKS = { BLPOP: { blpop: 'jobs' }, SUBSCRIBE: { listen: 'news' } };
 
-const WAITERS = Object.entries(TASKS).flatMap(([command, task]) =>
+const BLOCKING_CLIENTS = Object.entries(TASKS).flatMap(([command, task]) =>
   Object.keys(LIBRARIES).map((like) => ({ name: `${command}-${like}`, like, ...task })),
 );
 
-/** Gaps that meet are one outage: a hung master speaks once when it is back. */
+/**
+ * Gaps less than a second apart count as one outage, because a paused master sends once more when it resumes.
+ */
 function outageText({ received }: RunClient): string {
   const [first, ...others] = received!.gaps.filter(([, until]) => until > 0);
   let [from, until] = first!;
@@ -35,22 +37,22 @@ function tableText(): string {
     { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' },
   ];
   const columns = Object.values(FAULTS).map((timeline) => {
-    const { clients } = play({ clients: [...senders, ...WAITERS], timeline, durationS: DURATION_S });
+    const { clients } = play({ clients: [...senders, ...BLOCKING_CLIENTS], timeline, durationS: DURATION_S });
     return new Map(clients.slice(senders.length).map((client) => [client.name, outageText(client)]));
   });
-  const rows = WAITERS.map(({ name, like }) => [
+  const rows = BLOCKING_CLIENTS.map(({ name, like }) => [
     `${name.split('-')[0]} with ${like}`,
     ...columns.map((column) => column.get(name)!),
   ]);
-  const heads = ['', ...Object.keys(FAULTS)];
-  return [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  const headers = ['', ...Object.keys(FAULTS)];
+  return [headers, headers.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-test('docs/waiting.md: the table says what libraries that wait see of a failover', () => {
+test('the table in docs/waiting.md matches the outages that BLPOP and SUBSCRIBE clients see in a failover', () => {
   const page = readFileSync(PAGE, 'utf8');
   const [before, rest] = page.split('<!-- waits -->\n') as [string, string];
   const [, after] = rest.split('<!-- /waits -->') as [string, string];
-  const renewed = `${before}<!-- waits -->\n${tableText()}\n<!-- /waits -->${after}`;
-  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, renewed);
-  else expect(page).toBe(renewed);
+  const regenerated = `${before}<!-- waits -->\n${tableText()}\n<!-- /waits -->${after}`;
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, regenerated);
+  else expect(page).toBe(regenerated);
 });

@@ -1,4 +1,7 @@
-/** The project in examples/ci, as far as it can be tested without installing it; `.ci/run` does that. */
+/**
+ * Tests the project in examples/ci as far as possible without installing it. `.ci/run` tests the installed
+ * project.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -9,7 +12,7 @@ import { readArguments } from '../../src/ui/cli/arguments/arguments.ts';
 const FOLDER = 'examples/ci';
 const workflow = parse(readFileSync(`${FOLDER}/.github/workflows/failover.yml`, 'utf8'));
 const manifest = JSON.parse(readFileSync(`${FOLDER}/package.json`, 'utf8'));
-const own = JSON.parse(readFileSync('package.json', 'utf8'));
+const rootManifest = JSON.parse(readFileSync('package.json', 'utf8'));
 
 interface Job {
   readonly steps: readonly { readonly run?: string }[];
@@ -21,27 +24,27 @@ const commands = Object.values(workflow.jobs as Record<string, Job>)
   .filter((command) => command.includes('sentinelsim test'));
 
 describe('the project in examples/ci', () => {
-  it('1 master, 2 replicas, 3 sentinels: its deployment is read without a complaint', () => {
+  it('1 master, 2 replicas, 3 sentinels: its deployment loads without diagnostics', () => {
     const { deployment } = prepare(FOLDER).scenario;
     expect(deployment.redis).toHaveLength(3);
     expect(deployment.sentinels).toHaveLength(3);
     expect(deployment.notes).toEqual([]);
   });
 
-  it('has a command of sentinelsim in the workflow and in the scripts', () => {
+  it('calls sentinelsim in both its workflow and its npm scripts', () => {
     expect(commands).toHaveLength(2);
   });
 
-  it.each(commands)('%s is understood', (command) => {
-    const plain = command.replace(/\$\{\{ github\.run_id \}\}/, '15838347532');
-    const { words } = splitWords(plain)!;
+  it.each(commands)('%s is a valid command line', (command) => {
+    const expanded = command.replace(/\$\{\{ github\.run_id \}\}/, '15838347532');
+    const { words } = splitWords(expanded)!;
     const start = words.indexOf('sentinelsim');
     expect(readArguments(words.slice(start + 1))).toMatchObject({ command: 'test', target: '.' });
   });
 
-  it('asks for the versions of this package', () => {
+  it('depends on the same versions as this package', () => {
     const { sentinelsim, ...others } = manifest.devDependencies;
-    expect(sentinelsim).toBe(`^${own.version}`);
-    expect({ ...own.dependencies, ...own.devDependencies }).toMatchObject(others);
+    expect(sentinelsim).toBe(`^${rootManifest.version}`);
+    expect({ ...rootManifest.dependencies, ...rootManifest.devDependencies }).toMatchObject(others);
   });
 });

@@ -6,7 +6,7 @@ import { simulate } from '../../src/simulation/run/simulate.ts';
 const SEEDS = 20;
 const scenarios = readdirSync('examples/scenarios').map((file) => `examples/scenarios/${file}`);
 
-test.each(scenarios)('%s: its expectations hold for 20 seeds', (path) => {
+test.each(scenarios)('%s: all expectations pass for 20 seeds', (path) => {
   const prepared = prepare(path);
   expect(prepared.scenario.expect.length).toBeGreaterThan(0);
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -16,7 +16,7 @@ test.each(scenarios)('%s: its expectations hold for 20 seeds', (path) => {
   }
 });
 
-test('examples/redis-ha: every step of the failover test holds for 50 seeds', () => {
+test('examples/redis-ha: every step of the failover test passes for 50 seeds', () => {
   const prepared = prepare('examples/redis-ha');
   for (let seed = 1; seed <= 50; seed++) {
     const [test] = simulate(prepared, seed).tests;

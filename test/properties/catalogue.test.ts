@@ -1,24 +1,27 @@
-/** The catalogue under random faults, around a deployment. */
+/** Checks the property catalogue on the example deployment under random faults. */
 import { expect, test } from 'vitest';
 import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { witnesses } from './witnesses.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
-/** Needs a quiet time of its own, and servers that can write their files. */
-const AFTERWARDS = 'convergence';
-const LEAST = 3;
-const RARE: ReadonlySet<string> = new Set([
-  // Needs a full disk of the master, for long.
+/** Not exercised here: it needs a long quiet period, and servers with writable config files. */
+const NOT_EXERCISED = 'convergence';
+const MIN_WITNESSES = 3;
+const RARELY_EXERCISED: ReadonlySet<string> = new Set([
+  // Needs the master's disk to stay full for a long time.
   'full-disk-takes-no-writes',
-  // After a failover a Sentinel of containers does not start again while the name of the old master is gone.
+  // After a failover, a containerized Sentinel cannot restart while the old master's hostname does not
+  // resolve.
   'restart-remembers',
 ]);
 
-test('1 master, 2 replicas, 3 sentinels: the catalogue holds under random faults, and is put to the test', () => {
+test('1 master, 2 replicas, 3 sentinels: the properties hold under random faults, and the runs exercise them', () => {
   const counts = witnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
   for (const [name, count] of counts) {
-    if (name !== AFTERWARDS)
-      expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(RARE.has(name) ? 1 : LEAST);
+    if (name !== NOT_EXERCISED)
+      expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(
+        RARELY_EXERCISED.has(name) ? 1 : MIN_WITNESSES,
+      );
   }
 });

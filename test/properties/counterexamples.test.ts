@@ -1,4 +1,7 @@
-/** Laws that people expect and that a real Sentinel breaks: their smallest known counterexamples, and how others shrink. */
+/**
+ * Tests the properties that users expect but real Sentinel violates: their smallest known counterexamples,
+ * and the shrinking of random ones.
+ */
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -17,27 +20,27 @@ import { expectGolden } from '../ui/report/golden.ts';
 const FOLDER = 'test/properties/counterexamples';
 const GOLDEN = new URL('./golden/', import.meta.url);
 const SEEDS = 5;
-const expected = catalogue.filter(({ holds }) => !holds);
+const failingProperties = catalogue.filter(({ holds }) => !holds);
 const { deployment } = prepare('examples/redis-ha').scenario;
 
-test('every law that does not hold has a counterexample, and no other has', () => {
+test('exactly the properties that do not hold have a counterexample', () => {
   const files = readdirSync(FOLDER).map((file) => file.replace(/\.yaml$/, ''));
-  expect(files.sort()).toEqual(expected.map(({ counterexample }) => counterexample).sort());
+  expect(files.sort()).toEqual(failingProperties.map(({ counterexample }) => counterexample).sort());
   for (const { holds, counterexample } of catalogue) if (holds) expect(counterexample).toBeUndefined();
 });
 
-describe.each(expected)('$name (R-LOSS-3, S-ROLE-5, S-SWITCH-8)', (property) => {
+describe.each(failingProperties)('$name (R-LOSS-3, S-ROLE-5, S-SWITCH-8)', (property) => {
   const prepared = prepare(`${FOLDER}/${property.counterexample}.yaml`);
 
-  test(`is broken by its counterexample, whatever the seed, and no other property is`, () => {
+  test('is the only property that its counterexample violates, for every seed', () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { judgements } = checkRun(prepared, seed, [...catalogue.filter(({ holds }) => holds), property]);
-      const broken = judgements.filter(({ verdict }) => verdict.violation !== null);
-      expect(broken.map((each) => each.property.name)).toEqual([property.name]);
+      const violated = judgements.filter(({ verdict }) => verdict.violation !== null);
+      expect(violated.map((each) => each.property.name)).toEqual([property.name]);
     }
   });
 
-  test('its run with seed 1 is told as it was (UPDATE_GOLDEN=1 accepts another telling)', () => {
+  test('the report for seed 1 matches the golden file (UPDATE_GOLDEN=1 updates it)', () => {
     const { document, tests } = simulate(prepared, 1);
     const noFailover = whyNoFailover(explainRun(prepared, 1));
     const context = {
@@ -51,33 +54,33 @@ describe.each(expected)('$name (R-LOSS-3, S-ROLE-5, S-SWITCH-8)', (property) => 
     expectGolden(property.name, text, GOLDEN);
   });
 
-  test('is kept by the same cluster without the faults', () => {
-    const quiet = { ...prepared, scenario: { ...prepared.scenario, timeline: [] } };
-    expect(violationOf(property, { prepared: quiet, seed: 1 })).toBeNull();
+  test('holds for the same cluster without the faults', () => {
+    const faultFree = { ...prepared, scenario: { ...prepared.scenario, timeline: [] } };
+    expect(violationOf(property, { prepared: faultFree, seed: 1 })).toBeNull();
   });
 });
 
 const SAMPLES = 3;
-const MOST_FAULTS = 3;
+const MAX_FAULTS = 3;
 
-/** What was done wrong, without what ends or mends it. */
-function faultsIn(timeline: readonly TimelineEntry[]): number {
-  const MENDING = ['start', 'resume', 'rejoin', 'heal'];
-  return timeline.filter(({ verb }) => !MENDING.includes(verb.do)).length;
+/** Counts the faults in a timeline, excluding the actions that end or repair one. */
+function countFaults(timeline: readonly TimelineEntry[]): number {
+  const REPAIR_ACTIONS = ['start', 'resume', 'rejoin', 'heal'];
+  return timeline.filter(({ verb }) => !REPAIR_ACTIONS.includes(verb.do)).length;
 }
 
-const faulty = runOf(deployment, { durationMs: 34_000 });
-/** Where operators force failovers and make Sentinels forget, with time to converge. */
-const operated = phasedRunOf(prepare(`${FOLDER}/convergence-always.yaml`).scenario.deployment, {
+const faultRuns = runOf(deployment, { durationMs: 34_000 });
+/** Runs in which operators force failovers and reset Sentinels, followed by time to converge. */
+const operatorRuns = phasedRunOf(prepare(`${FOLDER}/convergence-always.yaml`).scenario.deployment, {
   kinds: ['failover', 'reset', 'pause'],
   chaosMs: 3000,
   quietMs: 85_000,
 });
 
-test.each(expected)(
-  '1 master, 2 replicas: random counterexamples of $name shrink to a median of at most 3 faults at whole seconds',
+test.each(failingProperties)(
+  '1 master, 2 replicas: random counterexamples of $name shrink to a median of at most 3 faults, mostly at whole seconds',
   (property) => {
-    const runs = property.name === 'convergence-always' ? operated : faulty;
+    const runs = property.name === 'convergence-always' ? operatorRuns : faultRuns;
     const timelines = Array.from({ length: SAMPLES }, (_, sample) => {
       const details = fc.check(
         fc.property(runs, (run) => violationOf(property, run) === null),
@@ -86,10 +89,10 @@ test.each(expected)(
       expect(details.counterexample).not.toBeNull();
       return details.counterexample![0].prepared.scenario.timeline;
     });
-    const sizes = timelines.map(faultsIn).sort((a, b) => a - b);
-    expect(sizes[Math.floor(SAMPLES / 2)]).toBeLessThanOrEqual(MOST_FAULTS);
+    const sizes = timelines.map(countFaults).sort((a, b) => a - b);
+    expect(sizes[Math.floor(SAMPLES / 2)]).toBeLessThanOrEqual(MAX_FAULTS);
     const times = timelines.flatMap((timeline) => timeline.map(({ atUs }) => atUs));
-    const round = times.filter((atUs) => atUs % 1_000_000 === 0);
-    expect(round.length).toBeGreaterThanOrEqual(times.length / 2);
+    const wholeSeconds = times.filter((atUs) => atUs % 1_000_000 === 0);
+    expect(wholeSeconds.length).toBeGreaterThanOrEqual(times.length / 2);
   },
 );

@@ -1,4 +1,4 @@
-/** docs/properties.md says what the catalogue says. */
+/** Checks that docs/properties.md matches the property catalogue. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ARENAS } from '../../properties/arena.ts';
@@ -11,28 +11,28 @@ const BEGIN = '<!-- catalogue -->\n';
 const END = '<!-- end -->';
 const page = readFileSync(PAGE, 'utf8');
 
-/** One line a law; `sentinelsim test --property NAME --about` tells the rest. */
-function row({ name, statement, arena, holds, counterexample }: Property): string {
+/** One table row per property. `sentinelsim test --property NAME --about` prints the details. */
+function formatRow({ name, statement, arena, holds, counterexample }: Property): string {
   const verdict = holds ? 'holds' : `[broken](../test/properties/counterexamples/${counterexample}.yaml)`;
   return `| ${name} | ${statement} | ${arena} | ${verdict} |`;
 }
 
-const CATALOGUE = [
+const CATALOGUE_TABLES = [
   '| arena | where a law is judged |',
   '|---|---|',
   ...Object.entries(ARENAS).map(([name, meaning]) => `| ${name} | ${meaning} |`),
   '',
   '| law | what it says | arena | verdict |',
   '|---|---|---|---|',
-  ...catalogue.map(row),
+  ...catalogue.map(formatRow),
   '',
 ].join('\n');
 
-test('docs/properties.md has every property of the catalogue, word for word and in order (UPDATE_GOLDEN=1 writes them)', () => {
+test('docs/properties.md lists every property verbatim and in catalogue order (UPDATE_GOLDEN=1 regenerates it)', () => {
   const [introduction, rest] = page.split(BEGIN);
-  const whole = `${introduction}${BEGIN}${CATALOGUE}${rest!.slice(rest!.indexOf(END))}`;
-  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, whole);
-  expect(readFileSync(PAGE, 'utf8')).toBe(whole);
+  const expected = `${introduction}${BEGIN}${CATALOGUE_TABLES}${rest!.slice(rest!.indexOf(END))}`;
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, expected);
+  expect(readFileSync(PAGE, 'utf8')).toBe(expected);
 });
 
 test('every rule that a property cites is in docs/rules.md', () => {
@@ -42,20 +42,20 @@ test('every rule that a property cites is in docs/rules.md', () => {
   }
 });
 
-test('names are unique, and only laws that do not hold have a counterexample', () => {
+test('names are unique, and only properties that do not hold have a counterexample', () => {
   expect(new Set(catalogue.map(({ name }) => name)).size).toBe(catalogue.length);
   for (const { holds, counterexample } of catalogue) expect(counterexample === undefined).toBe(holds);
 });
 
-test('about a law everything is told that its checker knows', () => {
-  const law = catalogue.find(({ name }) => name === 'fenced-in-time')!;
+test("--about prints a property's statement, formula, assumptions, witness, precondition and rules", () => {
+  const property = catalogue.find(({ name }) => name === 'fenced-in-time')!;
   for (const part of [
-    law.statement,
-    law.formula!,
-    ...law.assumptions,
-    law.witness,
+    property.statement,
+    property.formula!,
+    ...property.assumptions,
+    property.witness,
     ARENAS.unattended,
     'R-CLK-1',
   ])
-    expect(aboutProperty(law).replace(/\s+/g, ' ')).toContain(part);
+    expect(aboutProperty(property).replace(/\s+/g, ' ')).toContain(part);
 });

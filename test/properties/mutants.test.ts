@@ -1,4 +1,7 @@
-/** A checker that cannot fail is worth nothing: each property catches a change of what happened, or of the model's state. */
+/**
+ * Shows that every checker can fail: each property must catch a mutation of the event stream or of the
+ * model's state.
+ */
 import { describe, expect, test } from 'vitest';
 import { drawUint32 } from '../../models/random.ts';
 import type { RedisState } from '../../models/redis/index.ts';
@@ -12,79 +15,85 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { processOf } from '../../src/simulation/run/roles.ts';
 import { Simulation } from '../../src/simulation/run/simulation.ts';
 
-type Hear = (announcement: SimulationEvent) => void;
+type Forward = (simEvent: SimulationEvent) => void;
 
 interface Mutant {
   readonly change: string;
-  /** Instead of passing the announcement on. */
-  readonly between?: (announcement: SimulationEvent, context: CheckContext, hear: Hear) => void;
-  /** After the run, before it is judged. */
+  /** Intercepts each event, and decides what the checker receives. */
+  readonly intercept?: (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => void;
+  /** Changes the result or the state after the run, before the checker gives its verdict. */
   readonly after?: (run: RunDocument, context: CheckContext) => RunDocument;
   readonly seeds?: number;
   readonly durationMs?: number;
-  /** Default: `dead-master` for a law that is judged in the calm, else `isolated-master`. */
+  /** Defaults to `dead-master` for properties with the `calm` precondition, otherwise `isolated-master`. */
   readonly scenario?: keyof typeof SCENARIOS;
 }
 
 const stateOf = <State>({ cluster }: CheckContext, { process }: SimulationEvent) =>
   cluster.world.state.processes[process]!.state as State;
 
-/** Passes one kind of event on in its own way, and the others as they are. */
-function on(event: string, act: (announcement: SimulationEvent, context: CheckContext, hear: Hear) => void) {
-  return (announcement: SimulationEvent, context: CheckContext, hear: Hear) => {
-    if (announcement.event === event) act(announcement, context, hear);
-    else hear(announcement);
+/** Intercepts one kind of event with `handle`, and forwards all others unchanged. */
+function on(
+  event: string,
+  handle: (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => void,
+) {
+  return (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => {
+    if (simEvent.event === event) handle(simEvent, context, forward);
+    else forward(simEvent);
   };
 }
 
-const twice = (event: string) =>
-  on(event, (announcement, _context, hear) => {
-    hear(announcement);
-    hear(announcement);
+const duplicate = (event: string) =>
+  on(event, (simEvent, _context, forward) => {
+    forward(simEvent);
+    forward(simEvent);
   });
 
-const never =
+const drop =
   (...events: string[]) =>
-  (announcement: SimulationEvent, _context: CheckContext, hear: Hear) => {
-    if (!events.includes(announcement.event)) hear(announcement);
+  (simEvent: SimulationEvent, _context: CheckContext, forward: Forward) => {
+    if (!events.includes(simEvent.event)) forward(simEvent);
   };
 
-const LATER_US = 100_000_000;
-const later = (event: string) =>
-  on(event, (announcement, _context, hear) => hear({ ...announcement, atUs: announcement.atUs + LATER_US }));
+const DELAY_US = 100_000_000;
+const delay = (event: string) =>
+  on(event, (simEvent, _context, forward) => forward({ ...simEvent, atUs: simEvent.atUs + DELAY_US }));
 
-/** The Sentinel that announces, and its record of the master. */
-function recordOf(context: CheckContext, announcement: SimulationEvent) {
-  const state = stateOf<SentinelState>(context, announcement);
+/** The state of the Sentinel that emitted the event, and its record of the master. */
+function recordOf(context: CheckContext, simEvent: SimulationEvent) {
+  const state = stateOf<SentinelState>(context, simEvent);
   return { state, master: state.instances[state.masterIds[0]!]! };
 }
 
-/** Every record and entry of the Sentinel looks different for the time of one announcement. */
+/** Overrides fields of all the Sentinel's instance records while the checker handles one event. */
 function withInstances(event: string, change: Partial<SentinelState['instances'][number] & object>) {
-  return on(event, (announcement, context, hear) => {
-    const state = stateOf<SentinelState>(context, announcement);
+  return on(event, (simEvent, context, forward) => {
+    const state = stateOf<SentinelState>(context, simEvent);
     const instances = state.instances.filter((instance) => instance !== null);
     const before = instances.map((instance) => ({ ...instance }));
     for (const instance of instances) Object.assign(instance, change);
-    hear(announcement);
+    forward(simEvent);
     instances.forEach((instance, index) => {
       Object.assign(instance, before[index]);
     });
   });
 }
 
-const otherReplica = on('+selected-slave', (announcement, context, hear) => {
-  const state = stateOf<SentinelState>(context, announcement);
-  const words = announcement.message.split(' ');
+const selectOtherReplica = on('+selected-slave', (simEvent, context, forward) => {
+  const state = stateOf<SentinelState>(context, simEvent);
+  const fields = simEvent.message.split(' ');
   const names = state.instances.flatMap((each) =>
     each !== null && (each.flags & 2) !== 0 ? [each.name] : [],
   );
-  const other = names.find((name) => name !== words[1])!;
-  hear({ ...announcement, message: [words[0], other, ...words.slice(2)].join(' ') });
+  const other = names.find((name) => name !== fields[1])!;
+  forward({ ...simEvent, message: [fields[0], other, ...fields.slice(2)].join(' ') });
 });
 
-/** After the run this server holds other keys. */
-function withMapOf(node: string, change: (map: Map<string, unknown>) => void): NonNullable<Mutant['after']> {
+/** Changes the keys of a server after the run. */
+function changeKeysOf(
+  node: string,
+  change: (map: Map<string, unknown>) => void,
+): NonNullable<Mutant['after']> {
   return (run, { cluster }) => {
     const { keyspace } = processOf(cluster, node).state as RedisState;
     keyspace.map = new Map(keyspace.map);
@@ -93,51 +102,53 @@ function withMapOf(node: string, change: (map: Map<string, unknown>) => void): N
   };
 }
 
-/** A full sync ends at another place. */
-function synchronisedTo(change: (state: RedisState) => Partial<RedisState>): NonNullable<Mutant['between']> {
-  return on('full-resync-done', (announcement, context, hear) => {
-    const state = stateOf<RedisState>(context, announcement);
+/** Changes a replica's replication state when its full resync completes. */
+function changeAfterResync(
+  change: (state: RedisState) => Partial<RedisState>,
+): NonNullable<Mutant['intercept']> {
+  return on('full-resync-done', (simEvent, context, forward) => {
+    const state = stateOf<RedisState>(context, simEvent);
     Object.assign(state, change(state));
-    hear(announcement);
+    forward(simEvent);
   });
 }
 
-/** A server that starts is not what it was. */
-function readyWith(change: (state: RedisState) => void): NonNullable<Mutant['between']> {
-  return on('ready', (announcement, context, hear) => {
-    context.lookAt(announcement.atUs, () => change(stateOf<RedisState>(context, announcement)));
-    hear(announcement);
+/** Changes a server's state right after it starts. */
+function changeAfterStart(change: (state: RedisState) => void): NonNullable<Mutant['intercept']> {
+  return on('ready', (simEvent, context, forward) => {
+    context.lookAt(simEvent.atUs, () => change(stateOf<RedisState>(context, simEvent)));
+    forward(simEvent);
   });
 }
 
 const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'sdown-within': [
-    { change: 'S_DOWN before down-after', between: withInstances('+sdown', { downAfterMs: 60_000 }) },
-    { change: 'S_DOWN seconds late', between: later('+sdown') },
+    { change: 'S_DOWN before down-after', intercept: withInstances('+sdown', { downAfterMs: 60_000 }) },
+    { change: 'S_DOWN seconds late', intercept: delay('+sdown') },
   ],
   'dead-are-down': [
     {
-      change: 'a silence that is not measured',
-      between: on('+odown', (announcement, context, hear) => {
+      change: 'a dead replica whose silence is not measured',
+      intercept: on('+odown', (simEvent, context, forward) => {
         const { cluster } = context;
         cluster.world.kill(cluster.processByName.get('r2')!);
-        for (const link of stateOf<SentinelState>(context, announcement).links) {
+        for (const link of stateOf<SentinelState>(context, simEvent).links) {
           if (link !== null) link.actPingUs = Number.MAX_SAFE_INTEGER;
         }
-        hear(announcement);
+        forward(simEvent);
       }),
     },
   ],
   'odown-needs-quorum': [
-    { change: 'one report too few', between: withInstances('+odown', { quorum: 4 }) },
-    { change: 'stale reports counted', between: withInstances('+odown', { lastMasterDownReplyUs: 1 }) },
-    { change: 'no own S_DOWN', between: withInstances('+odown', { flags: 32 }) },
+    { change: 'one report too few', intercept: withInstances('+odown', { quorum: 4 }) },
+    { change: 'stale reports counted', intercept: withInstances('+odown', { lastMasterDownReplyUs: 1 }) },
+    { change: 'O_DOWN without its own S_DOWN', intercept: withInstances('+odown', { flags: 32 }) },
   ],
   'odown-within': [
     {
-      change: 'enough have lost the master, and say nothing',
-      between: on('+sdown', (announcement, context, hear) => {
-        const { master } = recordOf(context, announcement);
+      change: 'no O_DOWN although a quorum has lost the master',
+      intercept: on('+sdown', (simEvent, context, forward) => {
+        const { master } = recordOf(context, simEvent);
         const { quorum } = master;
         if (quorum < 9) {
           master.quorum = 9;
@@ -145,76 +156,76 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
             master.quorum = quorum;
           });
         }
-        hear(announcement);
+        forward(simEvent);
       }),
     },
   ],
   'no-action-in-tilt': [
     {
       change: 'TILT ignored',
-      between: on('+sdown', (announcement, _context, hear) => {
-        hear({ ...announcement, event: '+tilt', message: '#tilt mode entered' });
-        hear(announcement);
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+        forward(simEvent);
       }),
     },
   ],
   'tilt-for-a-reason': [
     {
-      change: 'TILT out of the blue',
-      between: on('+sdown', (announcement, _context, hear) => {
-        hear({ ...announcement, event: '+tilt', message: '#tilt mode entered' });
+      change: 'TILT without a cause',
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
       }),
     },
     {
       change: 'a clock set back unnoticed',
-      between: on('+sdown', ({ process }, { cluster }, hear) => {
+      intercept: on('+sdown', ({ process }, { cluster }, forward) => {
         cluster.world.state.machines[cluster.world.state.processes[process]!.machine]!.clockOffsetUs -= 5e6;
-        hear({ process, event: '+sdown', atUs: 0, node: '', message: '' });
+        forward({ process, event: '+sdown', atUs: 0, node: '', message: '' });
       }),
     },
   ],
   'tilt-lasts': [
     {
       change: 'TILT ends early',
-      between: on('+odown', (announcement, _context, hear) => {
-        hear({ ...announcement, event: '+tilt', message: '#tilt mode entered' });
-        hear({ ...announcement, event: '-tilt', message: '#tilt mode exited' });
+      intercept: on('+odown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+        forward({ ...simEvent, event: '-tilt', message: '#tilt mode exited' });
       }),
     },
     {
-      change: 'TILT without end',
-      between: on('+sdown', (announcement, _context, hear) => {
-        hear({ ...announcement, event: '+tilt', message: '#tilt mode entered' });
+      change: 'TILT never ends',
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
       }),
     },
   ],
-  'no-failover-without-odown': [{ change: 'no O_DOWN before', between: never('+odown') }],
+  'no-failover-without-odown': [{ change: 'a failover without O_DOWN', intercept: drop('+odown') }],
   'retry-delay': [
-    { change: 'a second attempt at once', between: twice('+try-failover') },
+    { change: 'a second attempt at once', intercept: duplicate('+try-failover') },
     {
       change: 'an attempt after a vote for another',
-      between: on('+vote-for-leader', (announcement, context, hear) => {
-        hear(announcement);
-        const { state, master } = recordOf(context, announcement);
+      intercept: on('+vote-for-leader', (simEvent, context, forward) => {
+        forward(simEvent);
+        const { state, master } = recordOf(context, simEvent);
         if (master.leader === state.myId) return;
         const { hostname, port } = master.address;
         const message = `master ${master.name} ${hostname} ${port}`;
-        hear({ ...announcement, event: '+try-failover', message });
+        forward({ ...simEvent, event: '+try-failover', message });
       }),
     },
   ],
-  'one-vote-an-epoch': [{ change: 'two votes an epoch', between: twice('+vote-for-leader') }],
-  'one-leader-an-epoch': [{ change: 'two leaders an epoch', between: twice('+elected-leader') }],
+  'one-vote-an-epoch': [{ change: 'two votes in one epoch', intercept: duplicate('+vote-for-leader') }],
+  'one-leader-an-epoch': [{ change: 'two leaders in one epoch', intercept: duplicate('+elected-leader') }],
   'election-needs-majority': [
-    { change: 'nobody voted', between: never('+vote-for-leader') },
-    { change: 'quorum not reached', between: withInstances('+elected-leader', { quorum: 4 }) },
+    { change: 'a leader without votes', intercept: drop('+vote-for-leader') },
+    { change: 'quorum not reached', intercept: withInstances('+elected-leader', { quorum: 4 }) },
   ],
   'epochs-grow': [
-    { change: 'the same epoch again', between: twice('+new-epoch') },
+    { change: 'the same new epoch twice', intercept: duplicate('+new-epoch') },
     {
       change: 'the configuration epoch forgotten',
-      between: on('+slave-reconf-done', (announcement, context) => {
-        const state = stateOf<SentinelState>(context, announcement);
+      intercept: on('+slave-reconf-done', (simEvent, context) => {
+        const state = stateOf<SentinelState>(context, simEvent);
         forgetConfigEpochs(state);
       }),
     },
@@ -223,142 +234,157 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     {
       change: 'the last vote forgotten',
       durationMs: 40_000,
-      between: on('+vote-for-leader', (announcement, { cluster, lookAt }, hear) => {
-        hear({ ...announcement, message: announcement.message.replace(/ .*/, ' 99') });
-        const soon = (us: number) => announcement.atUs + us;
-        lookAt(soon(1_000_000), () => cluster.world.kill(announcement.process));
-        lookAt(soon(2_000_000), () => cluster.world.start(announcement.process));
+      intercept: on('+vote-for-leader', (simEvent, { cluster, lookAt }, forward) => {
+        forward({ ...simEvent, message: simEvent.message.replace(/ .*/, ' 99') });
+        const soon = (us: number) => simEvent.atUs + us;
+        lookAt(soon(1_000_000), () => cluster.world.kill(simEvent.process));
+        lookAt(soon(2_000_000), () => cluster.world.start(simEvent.process));
       }),
     },
   ],
-  'election-within': [{ change: 'elected after the time-out', between: later('+elected-leader') }],
+  'election-within': [{ change: 'elected after the time-out', intercept: delay('+elected-leader') }],
   'lone-candidate-elected': [
-    { change: 'not elected', between: never('+elected-leader') },
-    { change: 'elected late', between: later('+elected-leader') },
+    { change: 'not elected', intercept: drop('+elected-leader') },
+    { change: 'elected late', intercept: delay('+elected-leader') },
   ],
   'one-step-a-tick': [
     {
-      change: 'chosen in the tick of the election',
-      between: on('+elected-leader', (announcement, _context, hear) => {
-        hear(announcement);
-        hear({ ...announcement, event: '+selected-slave', atUs: announcement.atUs + 20_000 });
+      change: 'a replica selected in the same tick as the election',
+      intercept: on('+elected-leader', (simEvent, _context, forward) => {
+        forward(simEvent);
+        forward({ ...simEvent, event: '+selected-slave', atUs: simEvent.atUs + 20_000 });
       }),
     },
   ],
   'best-replica': [
-    { change: 'another replica', between: otherReplica },
-    { change: 'one of priority 0', between: withInstances('+selected-slave', { slavePriority: 0 }) },
-    { change: 'one with old INFO', between: withInstances('+selected-slave', { infoRefreshUs: 1 }) },
+    { change: 'a worse replica selected', intercept: selectOtherReplica },
+    {
+      change: 'a replica with priority 0 selected',
+      intercept: withInstances('+selected-slave', { slavePriority: 0 }),
+    },
+    {
+      change: 'a replica with stale INFO selected',
+      intercept: withInstances('+selected-slave', { infoRefreshUs: 1 }),
+    },
   ],
   'promotion-within': [
-    { change: 'promoted after the time-out', between: later('+promoted-slave') },
-    { change: 'neither promoted nor given up', between: never('+promoted-slave', '+switch-master') },
+    { change: 'promoted after the time-out', intercept: delay('+promoted-slave') },
+    { change: 'neither promoted nor aborted', intercept: drop('+promoted-slave', '+switch-master') },
   ],
-  'promoted-soon': [{ change: 'never seen as a master', between: never('+promoted-slave') }],
+  'promoted-soon': [{ change: 'never seen as a master', intercept: drop('+promoted-slave') }],
   'one-promotion-a-config-epoch': [
     {
-      change: 'two replicas',
-      between: on('+promoted-slave', (announcement, _context, hear) => {
-        hear(announcement);
-        hear({
-          ...announcement,
-          message: announcement.message.replace(/^slave \S+ \S+/, 'slave x 10.9.9.9'),
+      change: 'two replicas promoted in one epoch',
+      intercept: on('+promoted-slave', (simEvent, _context, forward) => {
+        forward(simEvent);
+        forward({
+          ...simEvent,
+          message: simEvent.message.replace(/^slave \S+ \S+/, 'slave x 10.9.9.9'),
         });
       }),
     },
   ],
   'parallel-syncs': [
-    { change: 'one too many', between: withInstances('+slave-reconf-sent', { parallelSyncs: 0 }) },
+    {
+      change: 'one reconfiguration too many',
+      intercept: withInstances('+slave-reconf-sent', { parallelSyncs: 0 }),
+    },
   ],
-  'switch-within': [{ change: 'switched after the time-out', between: later('+switch-master') }],
+  'switch-within': [{ change: 'switched after the time-out', intercept: delay('+switch-master') }],
   'switch-followed': [
     {
-      change: 'another epoch than the leader says',
-      between: on('+promoted-slave', (announcement, context, hear) => {
-        const { master } = recordOf(context, announcement);
+      change: 'peers do not reach the epoch of the leader',
+      intercept: on('+promoted-slave', (simEvent, context, forward) => {
+        const { master } = recordOf(context, simEvent);
         const { failoverEpoch } = master;
         master.failoverEpoch = failoverEpoch + 1;
-        hear(announcement);
+        forward(simEvent);
         master.failoverEpoch = failoverEpoch;
       }),
     },
   ],
   'acknowledged-with-good-replicas': [
     {
-      change: 'too few good replicas',
-      between: on('writes-accepted', (announcement, context, hear) => {
-        const { config } = stateOf<RedisState>(context, announcement);
+      change: 'writes accepted with too few good replicas',
+      intercept: on('writes-accepted', (simEvent, context, forward) => {
+        const { config } = stateOf<RedisState>(context, simEvent);
         const { minReplicasToWrite } = config;
         config.minReplicasToWrite = 3;
-        hear(announcement);
+        forward(simEvent);
         config.minReplicasToWrite = minReplicasToWrite;
       }),
     },
     {
-      change: 'a write while they are refused',
-      between: on('writes-accepted', (announcement, context, hear) => {
-        const { keyspace } = stateOf<RedisState>(context, announcement);
+      change: 'a write accepted while writes are refused',
+      intercept: on('writes-accepted', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
         keyspace.map = new Map([...keyspace.map, ['forged', '']]);
-        hear(announcement);
+        forward(simEvent);
       }),
     },
   ],
   'fenced-in-time': [
     {
-      change: 'the fence forgotten',
-      between: on('writes-refused', (announcement, context) => {
-        stateOf<RedisState>(context, announcement).fenced = false;
+      change: 'the master keeps accepting writes',
+      intercept: on('writes-refused', (simEvent, context) => {
+        stateOf<RedisState>(context, simEvent).fenced = false;
       }),
     },
   ],
   'refused-for-a-reason': [
     {
-      change: 'enough good replicas',
-      between: on('writes-refused', (announcement, context, hear) => {
-        const { config } = stateOf<RedisState>(context, announcement);
+      change: 'writes refused with enough good replicas',
+      intercept: on('writes-refused', (simEvent, context, forward) => {
+        const { config } = stateOf<RedisState>(context, simEvent);
         const { minReplicasToWrite } = config;
         config.minReplicasToWrite = 0;
-        hear(announcement);
+        forward(simEvent);
         config.minReplicasToWrite = minReplicasToWrite;
       }),
     },
-    { change: 'clients are refused, and no server refuses', between: never('writes-refused') },
+    {
+      change: 'clients get -NOREPLICAS although no server refuses writes',
+      intercept: drop('writes-refused'),
+    },
   ],
   'same-data-at-the-same-offset': [
     {
       change: 'a replica that lacks a key',
-      after: withMapOf('r3', (map) => map.delete(map.keys().next().value!)),
+      after: changeKeysOf('r3', (map) => map.delete(map.keys().next().value!)),
     },
     {
       change: 'a replica with another value',
-      after: withMapOf('r3', (map) => map.set(map.keys().next().value!, 'forged')),
+      after: changeKeysOf('r3', (map) => map.set(map.keys().next().value!, 'forged')),
     },
   ],
   'in-step-with-its-master': [
     {
       change: 'a replica that lacks a byte',
-      between: synchronisedTo(({ offset }) => ({ offset: offset - 1 })),
+      intercept: changeAfterResync(({ offset }) => ({ offset: offset - 1 })),
     },
-    { change: 'a replica ahead', between: synchronisedTo(({ offset }) => ({ offset: offset + 1_000_000 })) },
-    { change: 'another history', between: synchronisedTo(() => ({ replId: 'another' })) },
+    {
+      change: 'a replica ahead of its master',
+      intercept: changeAfterResync(({ offset }) => ({ offset: offset + 1_000_000 })),
+    },
+    { change: 'a different replication id', intercept: changeAfterResync(() => ({ replId: 'another' })) },
   ],
   'full-sync-for-a-reason': [
     {
-      change: 'everything for a replica that lacks nothing',
-      between: on('full-resync-started', (announcement, context, hear) => {
-        const replica = stateOf<RedisState>(context, announcement);
+      change: 'a full resync of an up-to-date replica',
+      intercept: on('full-resync-started', (simEvent, context, forward) => {
+        const replica = stateOf<RedisState>(context, simEvent);
         const { replId, offset } = processOf(context.cluster, 'r2').state as RedisState;
         const before = { replId: replica.replId, offset: replica.offset };
         Object.assign(replica, { replId, offset });
-        hear(announcement);
+        forward(simEvent);
         Object.assign(replica, before);
       }),
     },
   ],
   'restart-keeps-the-role': [
     {
-      change: 'a replica that follows somebody else',
-      between: readyWith(({ config }) => {
+      change: 'a restart as the replica of another master',
+      intercept: changeAfterStart(({ config }) => {
         config.replicaof = { host: 'elsewhere', port: 6379 };
       }),
     },
@@ -366,7 +392,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'restart-keeps-the-data': [
     {
       change: 'a key is gone',
-      between: readyWith(({ keyspace }) => {
+      intercept: changeAfterStart(({ keyspace }) => {
         keyspace.map = new Map([...keyspace.map].slice(1));
       }),
     },
@@ -375,12 +401,12 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     {
       change: 'a write while the disk is full',
       scenario: 'full-disk',
-      between: on('disk-error', (announcement, context, hear) => {
-        const { keyspace } = stateOf<RedisState>(context, announcement);
-        context.lookAt(announcement.atUs + 2_500_000, () => {
+      intercept: on('disk-error', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
+        context.lookAt(simEvent.atUs + 2_500_000, () => {
           keyspace.map = new Map([...keyspace.map, ['forged', '']]);
         });
-        hear(announcement);
+        forward(simEvent);
       }),
     },
   ],
@@ -388,25 +414,25 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     {
       change: 'a replica that has not acknowledged everything',
       scenario: 'full-disk',
-      between: on('exited', (announcement, context, hear) => {
-        stateOf<RedisState>(context, announcement).offset++;
-        hear(announcement);
+      intercept: on('exited', (simEvent, context, forward) => {
+        stateOf<RedisState>(context, simEvent).offset++;
+        forward(simEvent);
       }),
     },
     {
-      change: 'a write while the replicas are waited for',
+      change: 'a write while the shutdown waits for replicas',
       scenario: 'full-disk',
-      between: on('exited', (announcement, context, hear) => {
-        const { keyspace } = stateOf<RedisState>(context, announcement);
-        hear({ ...announcement, event: 'shutdown-waits' });
+      intercept: on('exited', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
+        forward({ ...simEvent, event: 'shutdown-waits' });
         keyspace.map = new Map([...keyspace.map, ['forged', '']]);
-        hear(announcement);
+        forward(simEvent);
       }),
     },
   ],
   'losses-are-classified': [
     {
-      change: 'losses out of the blue',
+      change: 'lost writes without a cause',
       after: (run) => ({ ...run, events: [], actions: [], final: [] }),
     },
   ],
@@ -419,7 +445,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       },
     },
     {
-      change: 'a Sentinel that knows better',
+      change: 'a Sentinel that reports the wrong master',
       after: (run, { cluster }) => {
         const state = processOf(cluster, 's1').state as SentinelState;
         const master = state.instances[state.masterIds[0]!]!;
@@ -430,18 +456,18 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   ],
   'same-seed-same-run': [
     {
-      change: 'a checker that acts',
+      change: 'a checker that kills a process',
       seeds: 800,
       durationMs: 12_000,
-      between: on('+sdown', (_announcement, { cluster }) => {
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
         cluster.world.kill(cluster.processByName.get('s3')!);
       }),
     },
     {
-      change: 'a checker that draws a number',
+      change: 'a checker that consumes a random number',
       seeds: 800,
       durationMs: 12_000,
-      between: on('+sdown', (_announcement, { cluster }) => {
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
         const { state } = cluster.world.state.processes[0]!;
         if (state !== null) drawUint32((state as RedisState).idRandom);
       }),
@@ -449,20 +475,20 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   ],
   'nothing-before-its-cause': [
     {
-      change: 'a checker that acts',
+      change: 'a checker that kills a process',
       seeds: 1600,
       durationMs: 12_000,
-      between: on('+sdown', (_announcement, { cluster }) => {
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
         cluster.world.kill(cluster.processByName.get('s3')!);
       }),
     },
   ],
   'forks-start-the-same': [
     {
-      change: 'a future that depends on who looks',
+      change: 'a run that diverges from its fork',
       seeds: 1600,
       durationMs: 12_000,
-      between: on('+sdown', (_announcement, { cluster }) => {
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
         for (const name of ['s1', 's2', 's3']) cluster.world.kill(cluster.processByName.get(name)!);
       }),
     },
@@ -479,37 +505,37 @@ const SCENARIOS = {
   'full-disk': prepare('test/properties/mutants/full-disk.yaml'),
 };
 
-function judge(
+function evaluateMutant(
   name: string,
-  { between, after = (run) => run, durationMs, scenario }: Mutant,
+  { intercept, after = (run) => run, durationMs, scenario }: Mutant,
   seed: number,
 ): Verdict {
   const property = catalogue.find((each) => each.name === name)!;
-  const whole = SCENARIOS[scenario ?? (property.arena === 'calm' ? 'dead-master' : 'isolated-master')];
-  const durationUs = durationMs === undefined ? whole.scenario.durationUs : durationMs * 1000;
-  const prepared = { ...whole, scenario: { ...whole.scenario, durationUs } };
-  const play = new Simulation(prepared, seed);
-  const inspection = new Inspection(play, [property], between);
-  play.runTo();
-  return inspection.judge(after(play.document(), inspection.context))[0]!.verdict;
+  const base = SCENARIOS[scenario ?? (property.arena === 'calm' ? 'dead-master' : 'isolated-master')];
+  const durationUs = durationMs === undefined ? base.scenario.durationUs : durationMs * 1000;
+  const prepared = { ...base, scenario: { ...base.scenario, durationUs } };
+  const simulation = new Simulation(prepared, seed);
+  const checkerSet = new Inspection(simulation, [property], intercept);
+  simulation.runTo();
+  return checkerSet.judge(after(simulation.document(), checkerSet.context))[0]!.verdict;
 }
 
-const holding = catalogue.filter(({ holds }) => holds).map(({ name }) => name);
+const holdingNames = catalogue.filter(({ holds }) => holds).map(({ name }) => name);
 
 test('every property that holds has a mutant', () => {
-  expect(Object.keys(MUTANTS).sort()).toEqual([...holding].sort());
+  expect(Object.keys(MUTANTS).sort()).toEqual([...holdingNames].sort());
 });
 
 describe.each(Object.keys(MUTANTS))('1 master, 2 replicas, 3 sentinels: %s', (name) => {
-  test('holds in the unchanged run', () => {
+  test('holds in the unmodified run', () => {
     for (const { scenario } of MUTANTS[name]!) {
       const unchanged = scenario === undefined ? { change: 'none' } : { change: 'none', scenario };
-      expect(judge(name, unchanged, 1).violation).toBeNull();
+      expect(evaluateMutant(name, unchanged, 1).violation).toBeNull();
     }
   });
 
   test.each(MUTANTS[name]!)('catches: $change', (mutant) => {
     const seeds = Array.from({ length: mutant.seeds ?? 1 }, (_, index) => index + 1);
-    expect(seeds.some((seed) => judge(name, mutant, seed).violation !== null)).toBe(true);
+    expect(seeds.some((seed) => evaluateMutant(name, mutant, seed).violation !== null)).toBe(true);
   });
 });

@@ -20,7 +20,7 @@ timeline:
   - { at: 20s, command: [s1, SENTINEL, FAILOVER, mymaster] }
 `;
 
-test('1 master, 1 replica, 1 sentinel: an operator need not wait for the next attempt (S-FORCE-1)', () => {
+test('1 master, 1 replica, 1 sentinel: a forced failover is exempt from the retry delay (S-FORCE-1)', () => {
   const scenario = parseScenario(SCENARIO, 'told-again.yaml');
   const run = checkRun({ scenario, isDeployment: false, path: '' }, 1, [retryDelay]);
   const attempts = run.document.events.filter(({ event }) => event === '+try-failover');

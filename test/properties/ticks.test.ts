@@ -6,7 +6,7 @@ import { simulate } from '../../src/simulation/run/simulate.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 
-test('1 master, 2 replicas, 3 sentinels: folded and literal ticks give the same run under random faults', () => {
+test('1 master, 2 replicas, 3 sentinels: skipping idle ticks gives the same run as simulating every tick, under random faults', () => {
   fc.assert(
     fc.property(runOf(deployment), ({ prepared, seed }) => {
       const folded = simulate(prepared, seed, { literalTicks: false });

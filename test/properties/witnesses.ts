@@ -1,20 +1,23 @@
-/** Follows random runs with the whole catalogue. */
+/** Test helper that checks the property catalogue on random runs. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printed.ts';
 
-const followed = catalogue.filter(({ holds }) => holds);
+const properties = catalogue.filter(({ holds }) => holds);
 
-/** Runs the catalogue, says how fast, and gives the number of runs in which each property was put to the test. */
+/**
+ * Asserts that no property is violated, prints the simulation speed, and returns the number of runs that
+ * exercised each property.
+ */
 export function witnesses(runs: fc.Arbitrary<ArbitraryRun>, numRuns: number): ReadonlyMap<string, number> {
-  const counts = new Map(followed.map(({ name }) => [name, 0]));
+  const counts = new Map(properties.map(({ name }) => [name, 0]));
   let simulatedMs = 0;
   const before = process.cpuUsage();
   fc.assert(
     fc.property(runs, ({ prepared, seed }) => {
-      const run = checkRun(prepared, seed, followed);
+      const run = checkRun(prepared, seed, properties);
       simulatedMs += run.simulatedMs;
       for (const { property, verdict } of run.judgements) {
         expect(verdict.violation, property.name).toBeNull();
@@ -24,7 +27,7 @@ export function witnesses(runs: fc.Arbitrary<ArbitraryRun>, numRuns: number): Re
     { numRuns },
   );
   const { user, system } = process.cpuUsage(before);
-  const pace = Math.round((simulatedMs / 60_000) * (1e6 / (user + system)));
-  process.stdout.write(`${numRuns} runs, ${pace} minutes of cluster time a second and core\n`);
+  const speed = Math.round((simulatedMs / 60_000) * (1e6 / (user + system)));
+  process.stdout.write(`${numRuns} runs, ${speed} minutes of cluster time a second and core\n`);
   return counts;
 }

@@ -1,4 +1,7 @@
-/** docs/clients.md, which `npx tsx scripts/clients.ts` writes; its `--check` plays everything, these tests a second's worth. */
+/**
+ * Spot-checks docs/clients.md, which `npx tsx scripts/clients.ts` generates. That script's `--check`
+ * simulates everything; these tests take about a second.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
@@ -8,15 +11,15 @@ import { linkOf, outcomeText } from '../../scripts/clients/page.ts';
 import { writingOf } from '../../scripts/clients/writing.ts';
 import { MENDS } from '../../src/domain/clients/mends.ts';
 
-const RENEW = 'npx tsx scripts/clients.ts writes it anew';
+const REGENERATE_HINT = 'npx tsx scripts/clients.ts writes it anew';
 const page = readFileSync('docs/clients.md', 'utf8');
 const planned = measure('planned', CONFIGURATIONS).outcomes;
 
-test('every library that is modelled has a section', () => {
-  for (const library of Object.keys(LIBRARIES)) expect(page, RENEW).toContain(`\n### ${library}\n`);
+test('every modelled library has a section', () => {
+  for (const library of Object.keys(LIBRARIES)) expect(page, REGENERATE_HINT).toContain(`\n### ${library}\n`);
 });
 
-test('options that are advised are written as their users write them, with what they cost', () => {
+test('every recommended option has a code sample, and its library lists the trade-offs', () => {
   for (const [library, all] of Object.entries(MENDS)) {
     const { code, costs } = writingOf(library);
     for (const options of all) expect(code(options)).toContain('mymaster');
@@ -25,14 +28,19 @@ test('options that are advised are written as their users write them, with what 
 });
 
 describe('1 master, 2 replicas, 3 sentinels, SENTINEL FAILOVER', () => {
-  test.each(PLAIN)('the page says what an application with $library sees', (configuration) => {
+  test.each(PLAIN)('the page shows the outcome for an application that uses $library', (configuration) => {
     const rows = page.split('\n').filter((line) => line.startsWith(`| ${linkOf(configuration)} |`));
-    expect(rows.at(-1), RENEW).toContain(`| ${outcomeText(planned.get(configuration.client)!)} |`);
+    expect(rows.at(-1), REGENERATE_HINT).toContain(`| ${outcomeText(planned.get(configuration.client)!)} |`);
   });
 
-  test.each(CONFIGURATIONS)('$client sees the same alone and beside all others', (configuration) => {
-    const alone = measure('planned', [configuration]).outcomes;
-    const [one, other] = [alone, planned].map((outcomes) => outcomeText(outcomes.get(configuration.client)!));
-    expect(one).toBe(other);
-  });
+  test.each(CONFIGURATIONS)(
+    '$client has the same outcome alone as alongside all other clients',
+    (configuration) => {
+      const alone = measure('planned', [configuration]).outcomes;
+      const [one, other] = [alone, planned].map((outcomes) =>
+        outcomeText(outcomes.get(configuration.client)!),
+      );
+      expect(one).toBe(other);
+    },
+  );
 });

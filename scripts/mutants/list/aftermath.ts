@@ -1,4 +1,4 @@
-/** Roles, the switch, the file and the commands of Sentinel. */
+/** Mutants of Sentinel's role handling, master switch, config file, commands and address comparison. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const slaveof = mutantsOf('sentinel/slaveof.ts', [

@@ -1,4 +1,4 @@
-/** Timer, TILT, links and the periodic commands of Sentinel. */
+/** Mutants of Sentinel's timer, TILT mode, links and periodic commands. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const timer = mutantsOf('sentinel/timer.ts', [

@@ -1,4 +1,4 @@
-/** Quorum, votes, elections, and the start of a failover. */
+/** Mutants of Sentinel's quorum, voting, leader election and failover start. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const quorum = mutantsOf('sentinel/quorum.ts', [
@@ -123,7 +123,7 @@ const election = mutantsOf('sentinel/election.ts', [
   },
 ]);
 
-const starting = mutantsOf('sentinel/starting.ts', [
+const failoverStart = mutantsOf('sentinel/starting.ts', [
   {
     id: 'epoch-not-raised',
     find: 'state.currentEpoch++;',
@@ -154,4 +154,4 @@ const starting = mutantsOf('sentinel/starting.ts', [
   },
 ]);
 
-export const elections: readonly Mutant[] = [...quorum, ...voting, ...election, ...starting];
+export const elections: readonly Mutant[] = [...quorum, ...voting, ...election, ...failoverStart];

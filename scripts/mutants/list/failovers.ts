@@ -1,4 +1,4 @@
-/** The failover's states, selection and reconfiguration. */
+/** Mutants of Sentinel's failover state machine, replica selection and replica reconfiguration. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const failover = mutantsOf('sentinel/failover.ts', [

@@ -1,4 +1,7 @@
-/** INFO, hellos, peers, down states and questions of Sentinel. */
+/**
+ * Mutants of Sentinel's monitoring: INFO, hello messages, peer discovery, SDOWN, ODOWN and
+ * IS-MASTER-DOWN-BY-ADDR.
+ */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const info = mutantsOf('sentinel/info.ts', [
@@ -174,7 +177,7 @@ const objectiveDown = mutantsOf('sentinel/objectiveDown.ts', [
   },
 ]);
 
-const asking = mutantsOf('sentinel/asking.ts', [
+const downQueries = mutantsOf('sentinel/asking.ts', [
   {
     id: 'stale-reports-counted',
     find: 'entry.flags &= ~MASTER_DOWN;\n  entry.leader',
@@ -240,7 +243,7 @@ const asking = mutantsOf('sentinel/asking.ts', [
   },
 ]);
 
-const answering = mutantsOf('sentinel/commands/isMasterDown.ts', [
+const downReplies = mutantsOf('sentinel/commands/isMasterDown.ts', [
   {
     id: 'tilt-still-says-down',
     find: '!state.tilt && ',
@@ -264,6 +267,6 @@ export const knowledge: readonly Mutant[] = [
   ...peers,
   ...subjectiveDown,
   ...objectiveDown,
-  ...asking,
-  ...answering,
+  ...downQueries,
+  ...downReplies,
 ];

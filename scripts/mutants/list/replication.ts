@@ -1,4 +1,4 @@
-/** Replication of Redis, both sides. */
+/** Mutants of Redis replication, on both the master and the replica side. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const backlog = mutantsOf('redis/backlog.ts', [

@@ -1,4 +1,4 @@
-/** Loading, persistence, refusals and shutdown of Redis. */
+/** Mutants of Redis data loading, persistence, command refusal and shutdown. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const load = mutantsOf('redis/load.ts', [
@@ -111,7 +111,7 @@ const commandTable = mutantsOf('redis/commandTable.ts', [
   },
 ]);
 
-const waiting = mutantsOf('redis/wait.ts', [
+const waitCommand = mutantsOf('redis/wait.ts', [
   {
     id: 'wait-counts-only-the-advanced',
     find: 'replica.ackOffset >= target',
@@ -213,7 +213,7 @@ const boot = mutantsOf('redis/boot.ts', [
   },
 ]);
 
-const saving = [
+const snapshots = [
   ...mutantsOf('redis/cron.ts', [
     {
       id: 'save-point-off-by-one',
@@ -284,7 +284,7 @@ const shutdown = mutantsOf('redis/shutdown.ts', [
   },
 ]);
 
-const handover = mutantsOf('redis/failover.ts', [
+const failoverCommand = mutantsOf('redis/failover.ts', [
   {
     id: 'handover-takes-writes',
     find: 'state.pauses.failoverUs = Number.POSITIVE_INFINITY;',
@@ -309,14 +309,14 @@ export const serving: readonly Mutant[] = [
   ...server,
   ...refusals,
   ...commandTable,
-  ...waiting,
+  ...waitCommand,
   ...clients,
   ...configuration,
   ...disk,
   ...aof,
   ...boot,
-  ...saving,
+  ...snapshots,
   ...shutdown,
-  ...handover,
+  ...failoverCommand,
   ...info,
 ];

@@ -1,4 +1,4 @@
-/** The network, and the clients. */
+/** Mutants of the network and client models. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 const conditions = mutantsOf('network/conditions.ts', [

@@ -1,15 +1,15 @@
-/** The catalogue on a few runs: what Stryker's faults must also pass. */
+/** Checks the property catalogue on a few runs, as an extra test against Stryker's mutants. */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
 import { plannedRuns } from '../plan.ts';
 
 const RUNS = 12;
-const followed = catalogue.filter(({ name, holds }) => holds && name !== 'same-seed-same-run');
+const properties = catalogue.filter(({ name, holds }) => holds && name !== 'same-seed-same-run');
 
-test('the catalogue holds in the first planned runs', () => {
+test('no property is violated in the first planned runs', () => {
   for (const { prepared, seed } of plannedRuns().slice(0, RUNS)) {
-    for (const { property, verdict } of checkRun(prepared, seed, followed).judgements) {
+    for (const { property, verdict } of checkRun(prepared, seed, properties).judgements) {
       expect(verdict.violation, property.name).toBeNull();
     }
   }

@@ -1,7 +1,10 @@
-/** What Stryker's last report says, by room of models/, and every survivor: `npm run stryker` ends with it. */
+/**
+ * Summarizes the last Stryker report: every surviving mutant, and the score per folder of models/. The last
+ * step of `npm run stryker`.
+ */
 import { readFileSync } from 'node:fs';
 
-interface Fault {
+interface StrykerMutant {
   readonly mutatorName: string;
   readonly replacement?: string;
   readonly status:
@@ -16,37 +19,39 @@ interface Fault {
   readonly location: { readonly start: { readonly line: number; readonly column: number } };
 }
 
-interface Report {
-  readonly files: Readonly<Record<string, { readonly source: string; readonly mutants: readonly Fault[] }>>;
+interface StrykerReport {
+  readonly files: Readonly<
+    Record<string, { readonly source: string; readonly mutants: readonly StrykerMutant[] }>
+  >;
 }
 
-const CAUGHT = ['Killed', 'Timeout', 'RuntimeError'];
-const ALIVE = ['Survived', 'NoCoverage'];
+const CAUGHT_STATUSES = ['Killed', 'Timeout', 'RuntimeError'];
+const SURVIVED_STATUSES = ['Survived', 'NoCoverage'];
 
-const report = JSON.parse(readFileSync('node_modules/.cache/stryker/report.json', 'utf8')) as Report;
+const report = JSON.parse(readFileSync('node_modules/.cache/stryker/report.json', 'utf8')) as StrykerReport;
 
-function roomOf(path: string): string {
+function folderOf(path: string): string {
   const folders = path.split('/').slice(0, -1);
   return folders.join('/');
 }
 
-const rooms = new Map<string, { caught: number; alive: number }>();
+const countsByFolder = new Map<string, { caught: number; alive: number }>();
 const survivors: string[] = [];
 for (const [path, { source, mutants }] of Object.entries(report.files)) {
-  const room = rooms.get(roomOf(path)) ?? { caught: 0, alive: 0 };
-  rooms.set(roomOf(path), room);
+  const tally = countsByFolder.get(folderOf(path)) ?? { caught: 0, alive: 0 };
+  countsByFolder.set(folderOf(path), tally);
   for (const { status, location, mutatorName, replacement } of mutants) {
-    if (CAUGHT.includes(status)) room.caught++;
-    if (!ALIVE.includes(status)) continue;
-    room.alive++;
+    if (CAUGHT_STATUSES.includes(status)) tally.caught++;
+    if (!SURVIVED_STATUSES.includes(status)) continue;
+    tally.alive++;
     const line = source.split('\n')[location.start.line - 1]!.trim();
     survivors.push(`${path}:${location.start.line} ${mutatorName} → ${replacement ?? ''}\n    ${line}`);
   }
 }
 
-const row = (room: string, caught: number, alive: number) =>
-  `| ${room} | ${caught + alive} | ${caught} | ${((100 * caught) / (caught + alive)).toFixed(0)} % |`;
-const all = [...rooms].filter(([, { caught, alive }]) => caught + alive > 0).sort();
+const row = (folder: string, caught: number, alive: number) =>
+  `| ${folder} | ${caught + alive} | ${caught} | ${((100 * caught) / (caught + alive)).toFixed(0)} % |`;
+const all = [...countsByFolder].filter(([, { caught, alive }]) => caught + alive > 0).sort();
 const total = (key: 'caught' | 'alive') => all.reduce((sum, [, counts]) => sum + counts[key], 0);
 process.stdout.write(
   [
@@ -54,7 +59,7 @@ process.stdout.write(
     '',
     '| room | faults | caught | score |',
     '|---|---|---|---|',
-    ...all.map(([room, { caught, alive }]) => row(room, caught, alive)),
+    ...all.map(([folder, { caught, alive }]) => row(folder, caught, alive)),
     row('all', total('caught'), total('alive')),
     '',
   ].join('\n'),

@@ -1,13 +1,22 @@
-/** Tests for Stryker: those of the models, and a few properties, the quick ones first; nothing that takes many seconds on its own. */
+/**
+ * Vitest configuration for Stryker: the model tests and a few property runs, fastest first. Excludes tests
+ * that take many seconds.
+ */
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const SLOW = ['redis/folding', 'run/losses', 'run/timeline', 'redis/underSentinel', 'stryker/properties'];
+const SLOW_TESTS = [
+  'redis/folding',
+  'run/losses',
+  'run/timeline',
+  'redis/underSentinel',
+  'stryker/properties',
+];
 
-/** A fault ends its run with the first test that fails. */
-class QuickFirst extends BaseSequencer {
+/** Runs fast test files first, because a mutant's run stops at the first failing test. */
+class FastFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => SLOW.findIndex((part) => moduleId.includes(part));
+    const rank = ({ moduleId }: TestSpecification) => SLOW_TESTS.findIndex((part) => moduleId.includes(part));
     return [...files].sort((a, b) => rank(a) - rank(b) || a.moduleId.localeCompare(b.moduleId));
   }
 }
@@ -22,7 +31,7 @@ export default defineConfig({
       'scripts/mutants/stryker/properties.test.ts',
     ],
     setupFiles: ['test/support/setup.ts'],
-    sequence: { sequencer: QuickFirst },
+    sequence: { sequencer: FastFirstSequencer },
     testTimeout: 300_000,
   },
 });

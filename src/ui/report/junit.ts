@@ -1,4 +1,4 @@
-/** JUnit XML reports. */
+/** Formats test results as JUnit XML. */
 import { xml } from '../../util/text/escapes.ts';
 
 export type JunitCase = { readonly name: string } & (

@@ -1,15 +1,18 @@
-/** The lab inside of a report, so that its runs can be seen wherever the report goes: packed, until a link asks for one. */
+/**
+ * Embeds the lab in an HTML report, so that its runs can be viewed wherever the file is sent. The lab stays
+ * compressed until a link opens it.
+ */
 import { gzipSync } from 'node:zlib';
 import { html, type Markup } from '../../util/html/markup.ts';
 
-/** What such a link leads to, from 1 on. */
-export const runLink = (place: number) => `#lab=${place}`;
+/** Link to an embedded run. Runs are numbered from 1. */
+export const runLink = (runNumber: number) => `#lab=${runNumber}`;
 
 /**
- * The lab takes the place of the report, in the same file, and Back brings the report again. A link that the lab itself gives out
- * (`#run=`) leads here as well.
+ * Script that replaces the report with the lab in the same document; the browser's Back button restores the
+ * report. It also handles the `#run=` links that the lab generates.
  */
-const OPENING = `{
+const LOADER_SCRIPT = `{
   const asked = () => /^#(?:run=|lab=(\\d+))/.exec(location.hash);
   addEventListener('hashchange', () => asked() && location.reload());
   if (asked()) {
@@ -27,10 +30,10 @@ const OPENING = `{
   }
 }`;
 
-/** `files` are those of the lab's page, by their names. */
+/** Returns the markup that embeds the lab. `files` maps the names of the lab's files to their contents. */
 export function labWithin(files: ReadonlyMap<string, string>): Markup {
   const packed = gzipSync(JSON.stringify(Object.fromEntries(files)), { level: 9 }).toString('base64');
   return html`<script type="text/plain" id="lab">${packed}</script>
-<script>${{ markup: OPENING }}</script>
+<script>${{ markup: LOADER_SCRIPT }}</script>
 `;
 }

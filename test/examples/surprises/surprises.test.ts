@@ -1,4 +1,7 @@
-/** The surprises of examples/surprises: each expectation holds whatever the seed, and can fail. */
+/**
+ * Tests the scenarios in examples/surprises: their expectations pass for every seed tried, and fail under a
+ * negative control.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
@@ -8,12 +11,12 @@ import { WITNESSES } from './witnesses.ts';
 
 const FOLDER = 'examples/surprises';
 const SEEDS = 25;
-const WITNESS_SEEDS = 5;
+const CONTROL_SEEDS = 5;
 
 const surprises = readdirSync(FOLDER).map((file) => file.replace(/\.yaml$/, ''));
-const textOf = (name: string) => readFileSync(`${FOLDER}/${name}.yaml`, 'utf8');
+const readScenario = (name: string) => readFileSync(`${FOLDER}/${name}.yaml`, 'utf8');
 
-function play(name: string, text: string, seeds: number): RunDocument[] {
+function simulateSeeds(name: string, text: string, seeds: number): RunDocument[] {
   const scenario = parseScenario(text, `${FOLDER}/${name}.yaml`);
   return Array.from(
     { length: seeds },
@@ -21,18 +24,18 @@ function play(name: string, text: string, seeds: number): RunDocument[] {
   );
 }
 
-test('every surprise has a witness and a section in docs/surprises.md, and the other way round', () => {
+test('the scenarios, their negative controls and the sections of docs/surprises.md match one to one', () => {
   expect(Object.keys(WITNESSES).sort()).toEqual([...surprises].sort());
   const page = readFileSync('docs/surprises.md', 'utf8');
-  const told = [...page.matchAll(/^sentinelsim run examples\/surprises\/(\S+)\.yaml$/gm)].map(
+  const documented = [...page.matchAll(/^sentinelsim run examples\/surprises\/(\S+)\.yaml$/gm)].map(
     ([, name]) => name,
   );
-  expect(told.sort()).toEqual([...surprises].sort());
+  expect(documented.sort()).toEqual([...surprises].sort());
 });
 
 describe.each(surprises)('%s', (name) => {
-  test(`is told in two sentences, and holds for ${SEEDS} seeds`, () => {
-    for (const run of play(name, textOf(name), SEEDS)) {
+  test(`has a two-sentence description, and its expectations pass for ${SEEDS} seeds`, () => {
+    for (const run of simulateSeeds(name, readScenario(name), SEEDS)) {
       expect(run.scenario).toBe(name);
       expect(run.about.match(/[.](?= |$)/g)).toHaveLength(2);
       expect(run.expectations.length).toBeGreaterThan(0);
@@ -44,12 +47,12 @@ describe.each(surprises)('%s', (name) => {
 
   const { change, from, to, breaks } = WITNESSES[name]!;
   test(`does not happen with ${change}`, () => {
-    const text = textOf(name);
+    const text = readScenario(name);
     expect(text.split(from).length, `${from} occurs once`).toBe(2);
-    for (const run of play(
+    for (const run of simulateSeeds(
       name,
       text.replace(from, () => to),
-      WITNESS_SEEDS,
+      CONTROL_SEEDS,
     )) {
       const failed = run.expectations.filter(({ held }) => !held).map(({ expect: each }) => each);
       expect(failed, `seed ${run.seed}`).toEqual(expect.arrayContaining([...breaks]));

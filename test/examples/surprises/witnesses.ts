@@ -1,18 +1,21 @@
-/** One change to each scenario of examples/surprises after which an expectation of it no longer holds. */
+/**
+ * Negative controls: for each scenario in examples/surprises, one edit that makes some of its expectations
+ * fail.
+ */
 export interface Witness {
-  /** What the change means, for the title. */
+  /** Description of the edit, used in the test title. */
   readonly change: string;
-  /** A text of the file, and what stands there instead. */
+  /** Text in the scenario file that is replaced with `to`. */
   readonly from: string;
   readonly to: string;
-  /** The expectations, as the report words them, that the change breaks. */
+  /** The expectations that the edit breaks, worded as in the report. */
   readonly breaks: readonly string[];
 }
 
-/** A line after the one that is found, in a list of configuration lines. */
-const also = (found: string, line: string) => ({ from: found, to: `${found}\n      - ${line}` });
+/** An edit that adds `line` after `anchor` in a list of configuration lines. */
+const insertAfter = (anchor: string, line: string) => ({ from: anchor, to: `${anchor}\n      - ${line}` });
 
-/** File name without its ending → its witness. */
+/** Negative controls by scenario file name, without the extension. */
 export const WITNESSES: Readonly<Record<string, Witness>> = {
   'clean-shutdown': {
     change: 'down-after 1 s',
@@ -21,7 +24,7 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
     breaks: ['downtime at least 5s at most 8s'],
   },
   'clock-step-stops-failover': {
-    change: 'a step of one second',
+    change: 'a clock step of one second',
     from: 'by: 3s',
     to: 'by: 1s',
     breaks: ['event +tilt', 'downtime at least 29s at most 36s'],
@@ -34,11 +37,11 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
   },
   'full-disk': {
     change: 'stop-writes-on-bgsave-error no',
-    ...also('- save 3600 1000000', 'stop-writes-on-bgsave-error no'),
+    ...insertAfter('- save 3600 1000000', 'stop-writes-on-bgsave-error no'),
     breaks: ['failover within 12s'],
   },
   'full-disk-after-failover': {
-    change: 'snapshots that need no disk',
+    change: 'diskless replication',
     from: 'repl-diskless-sync no',
     to: 'repl-diskless-sync yes',
     breaks: [
@@ -49,14 +52,14 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
     ],
   },
   'hung-replica-is-promoted': {
-    change: 'a replica that hangs for longer than down-after',
+    change: 'a replica paused for longer than down-after',
     from: 'at: -1s, pause: r3',
     to: 'at: -7s, pause: r3',
     breaks: ['event +selected-slave (slave r3)', 'event -failover-abort-slave-timeout'],
   },
   'isolated-master-keeps-writing': {
     change: 'min-replicas-max-lag 3',
-    ...also('- min-replicas-to-write 1', 'min-replicas-max-lag 3'),
+    ...insertAfter('- min-replicas-to-write 1', 'min-replicas-max-lag 3'),
     breaks: ['lost writes of pinned at least 440 at most 610'],
   },
   'leader-announces-last': {
@@ -66,40 +69,40 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
     breaks: ['from +switch-master on @voters to +switch-master on @leader at least 0.9s'],
   },
   'leader-crash-after-promotion': {
-    change: 'a leader that lives',
+    change: 'a leader that does not crash',
     from: 'SIMULATE-FAILURE, crash-after-promotion',
     to: 'SIMULATE-FAILURE, help',
     breaks: ['event simulated-crash', 'downtime at least 20s at most 30s'],
   },
   'loading-master': {
     change: 'master-reboot-down-after-period',
-    ...also(
+    ...insertAfter(
       '- sentinel failover-timeout mymaster 10000',
       'sentinel master-reboot-down-after-period mymaster 5000',
     ),
     breaks: ['no failover', 'no event +sdown (master)'],
   },
   'lost-name': {
-    change: 'a name server that says no at once',
+    change: 'DNS lookups that fail immediately',
     from: 'after: 2s',
     to: 'after: 5ms',
     breaks: ['event +tilt', 'no failover', 'downtime at least 119s'],
   },
   'min-replicas-is-not-synchronous': {
-    change: 'no silence before the crash',
+    change: 'no partition before the crash',
     from: 'at: -500ms, cut',
     to: 'at: 0s, cut',
     breaks: ['lost writes at least 15 at most 30'],
   },
   'new-sentinels-know-nothing': {
-    change: 'a master that lives until they have met it',
+    change: 'a master that stays up until the new Sentinels have reached it',
     from: 'at: 0s, kill: r1',
     to: 'at: 20s, kill: r1',
     breaks: ['no failover', 'no event +odown'],
   },
   'old-master-returns': {
     change: 'min-replicas-to-write 1',
-    ...also('- appendonly yes', 'min-replicas-to-write 1'),
+    ...insertAfter('- appendonly yes', 'min-replicas-to-write 1'),
     breaks: ['lost writes of pinned at least 450 at most 600'],
   },
   'one-replica-too-many': {
@@ -115,20 +118,20 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
     breaks: ['downtime at least 30s', 'NOMASTER for at least 25s'],
   },
   'planned-failover': {
-    change: 'a writer that waits until it is over',
+    change: 'a writer that starts after the failover',
     from: 'write: 20ms',
     to: 'write: 20ms, from: 13s',
     breaks: ['lost writes at least 1 at most 70', 'NOREPLICAS for at least 9s at most 11s'],
   },
   'priority-before-data': {
-    change: 'the same priority for all',
+    change: 'the same priority for all replicas',
     from: 'replica-priority 10',
     to: 'replica-priority 100',
     breaks: ['master r3', 'lost writes at least 190 at most 210', 'event full-resync-done on r2'],
   },
   'quick-restart-stops-writes': {
     change: 'repl-diskless-sync-delay 0',
-    ...also('- min-replicas-to-write 1', 'repl-diskless-sync-delay 0'),
+    ...insertAfter('- min-replicas-to-write 1', 'repl-diskless-sync-delay 0'),
     breaks: ['downtime at least 5s at most 9s'],
   },
   'quick-restart-wipes-replicas': {
@@ -138,7 +141,7 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
     breaks: ['lost writes at least 90', 'keys on r2 at most 5000', 'keys on r3 at most 5000'],
   },
   'quorum-1': {
-    change: 'a second Sentinel that lives',
+    change: 'a second running Sentinel',
     from: 'kill: [s2, s3]',
     to: 'kill: [s3]',
     breaks: ['no failover'],

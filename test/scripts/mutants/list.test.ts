@@ -1,4 +1,7 @@
-/** The faults of scripts/mutants: each still fits the models, and docs/mutants.md tells what became of it. */
+/**
+ * Checks that each mutant in scripts/mutants still applies to the models, and that docs/mutants.md records
+ * its outcome.
+ */
 import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
@@ -14,35 +17,38 @@ import { readVerdicts, survives, withOutcomes } from '../../../scripts/mutants/t
 const page = readFileSync('docs/mutants.md', 'utf8');
 const verdicts = readVerdicts(page);
 
-test.each(MUTANTS)('$id: stands in its file exactly once, and the faulty file still parses', (mutant) => {
-  const code = mutatedFile(mutant);
-  expect(() => transformSync(code, { loader: 'ts' })).not.toThrow();
-  expect(code).not.toBe(readFileSync(mutant.file, 'utf8'));
+test.each(MUTANTS)(
+  '$id: its search text occurs exactly once, and the mutated file still parses',
+  (mutant) => {
+    const code = mutatedFile(mutant);
+    expect(() => transformSync(code, { loader: 'ts' })).not.toThrow();
+    expect(code).not.toBe(readFileSync(mutant.file, 'utf8'));
+  },
+);
+
+test('a mutant that no longer applies is reported with its id, file and search text', () => {
+  const mutant = { id: 'moved', file: 'models/x.ts', find: 'old', replace: 'new', rule: '', wrong: '' };
+  expect(() => mutated(mutant, 'now')).toThrow(/^mutant moved: in models\/x\.ts this stands 0 times/);
+  expect(() => mutated(mutant, 'old old')).toThrow(/stands 2 times, expected once.*\nold$/s);
+  expect(mutated(mutant, 'an old way')).toBe('an new way');
 });
 
-test('a fault that no longer fits is named, with its file and what it looks for', () => {
-  const fault = { id: 'moved', file: 'models/x.ts', find: 'old', replace: 'new', rule: '', wrong: '' };
-  expect(() => mutated(fault, 'now')).toThrow(/^mutant moved: in models\/x\.ts this stands 0 times/);
-  expect(() => mutated(fault, 'old old')).toThrow(/stands 2 times, expected once.*\nold$/s);
-  expect(mutated(fault, 'an old way')).toBe('an new way');
-});
-
-describe('the list', () => {
-  test('at least 100 faults with ids of their own, in every room of models/', () => {
+describe('the mutant list', () => {
+  test('has at least 100 mutants with unique ids, covering every folder of models/', () => {
     expect(MUTANTS.length).toBeGreaterThanOrEqual(100);
     expect(new Set(MUTANTS.map(({ id }) => id)).size).toBe(MUTANTS.length);
-    const rooms = new Set(MUTANTS.map(({ file }) => file.split('/')[1]));
-    expect([...rooms].sort()).toEqual(['client', 'network', 'redis', 'sentinel']);
+    const folders = new Set(MUTANTS.map(({ file }) => file.split('/')[1]));
+    expect([...folders].sort()).toEqual(['client', 'network', 'redis', 'sentinel']);
   });
 
-  test('every fault breaks a rule of docs/rules.md', () => {
+  test('every mutant names a rule in docs/rules.md', () => {
     const rules = readFileSync('docs/rules.md', 'utf8');
     for (const { id, rule } of MUTANTS) expect(rules, id).toContain(`**${rule}**`);
   });
 });
 
-describe('the table of docs/mutants.md', () => {
-  test('has a row for each fault, as the tool writes it', () => {
+describe('the table in docs/mutants.md', () => {
+  test('has a row for each mutant, exactly as the script writes it', () => {
     expect([...verdicts.keys()]).toEqual(MUTANTS.map(({ id }) => id));
     expect(withOutcomes(page, [])).toBe(page);
   });
@@ -54,7 +60,7 @@ describe('the table of docs/mutants.md', () => {
     for (const id of Object.keys(EXPLANATIONS)) expect(survivors).toContain(id);
   });
 
-  test('names only properties', () => {
+  test('names only existing properties', () => {
     const properties = [...catalogue, sameDataAtTheSameOffset, refusedForAReason];
     const names = new Set(properties.map(({ name }) => name));
     for (const verdict of verdicts.values()) {

@@ -3,13 +3,13 @@ import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
 import { plannedRuns } from '../../../scripts/mutants/plan.ts';
 
-const laws = catalogue.filter(({ holds }) => holds);
+const properties = catalogue.filter(({ holds }) => holds);
 
-test('random clusters of the mutation proof: the models as they are break no law and throw nothing', () => {
-  const broken = plannedRuns().flatMap(({ prepared, seed }) =>
-    checkRun(prepared, seed, laws).judgements.flatMap(({ property, verdict }) =>
+test('the unmodified models violate no property and do not throw in the planned mutation runs', () => {
+  const violations = plannedRuns().flatMap(({ prepared, seed }) =>
+    checkRun(prepared, seed, properties).judgements.flatMap(({ property, verdict }) =>
       verdict.violation === null ? [] : [`${property.name} with seed ${seed}: ${verdict.violation}`],
     ),
   );
-  expect(broken).toEqual([]);
+  expect(violations).toEqual([]);
 });

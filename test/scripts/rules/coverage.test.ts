@@ -15,14 +15,14 @@ test('every rule is implemented and tested, or declared unmodelled; every quirk 
   expect(coverage.quirks).toBe(25);
 });
 
-test('the table has 100 columns at most, and a line for each rule', () => {
+test('the table is at most 100 columns wide and has a line for each rule', () => {
   const lines = renderCoverage(coverage).split('\n');
   for (const line of lines) expect(line.length).toBeLessThanOrEqual(100);
   for (const { id } of coverage.rows) expect(lines.some((line) => line.startsWith(`${id} `))).toBe(true);
 });
 
-describe('what counts', () => {
-  test('ids: numbered, named, with a letter, ranges written out', () => {
+describe('finding rule citations', () => {
+  test('finds numbered, named and letter-suffixed ids, and expands ranges', () => {
     expect(idsIn('S-VOTE-3, R-OFF-2b; S-CMD-PING and S-CMD-CKQ-1, S-VOTE-3 again')).toEqual([
       'S-VOTE-3',
       'R-OFF-2b',
@@ -33,13 +33,13 @@ describe('what counts', () => {
     expect(idsIn('S-DOWN, SDOWN-3, XS-VOTE-3')).toEqual([]);
   });
 
-  test('a comment cites, a text does not', () => {
+  test('counts ids in comments but not in string literals', () => {
     const text =
       '/** S-VOTE-1 */\nconst a = "R-ACK-1"; // S-VOTE-2\nconst b = `$' + '{a} R-ACK-2`; /* S-VOTE-3 */';
     expect(idsIn(withoutTexts({ path: 'a.ts', text }))).toEqual(['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3']);
   });
 
-  test('titles: tests with the groups around them; not what is skipped, nor empty groups', () => {
+  test('collects test titles with their describe blocks, ignoring skipped tests and empty blocks', () => {
     const text = `
       describe('a (S-VOTE-1)', () => {
         test('b', () => {});
@@ -59,7 +59,7 @@ describe('what counts', () => {
     ]);
   });
 
-  test('a declaration stands in its list, for single rules and ranges', () => {
+  test('reads single ids and ranges from the requested list of unmodelled rules only', () => {
     const text = `- S-VOTE-1: elsewhere\n\n## Rules\n\n### Not modelled\n\n- S-VOTE-2..3: because
   it is so.\n- R-ACK-1, R-ACK-2: no\n\n### In part\n\n- S-VOTE-4: half\n\n## After\n\n- S-VOTE-5: no\n`;
     expect([...readDeclared(text, 'In part')]).toEqual([['S-VOTE-4', 'half']]);
@@ -72,11 +72,11 @@ describe('what counts', () => {
   });
 });
 
-describe('what is at fault', () => {
+describe('coverage problems', () => {
   const catalogue: Catalogue = readCatalogue(
     '- **S-VOTE-1** one\n- **S-VOTE-2** two ← S-VOTE-1\n- **S-VOTE-3** three\n\n1. odd\n',
   );
-  const sound: Evidence = {
+  const complete: Evidence = {
     files: new Map([['S-VOTE-1', ['models/a.ts']]]),
     tests: new Map([
       ['S-VOTE-1', ['test/a.test.ts']],
@@ -86,39 +86,41 @@ describe('what is at fault', () => {
     unmodelled: new Map([['S-VOTE-3', 'because']]),
     inPart: new Map(),
   };
-  const faults = (change: Partial<Evidence>) => judge(catalogue, { ...sound, ...change }).faults;
+  const problemsWith = (change: Partial<Evidence>) => judge(catalogue, { ...complete, ...change }).faults;
 
-  test('nothing, when all is in order', () => {
-    expect(faults({})).toEqual([]);
+  test('reports nothing when coverage is complete', () => {
+    expect(problemsWith({})).toEqual([]);
   });
 
-  test('a rule without a test, or without a place', () => {
-    expect(faults({ unmodelled: new Map() })).toEqual([
+  test('reports a rule that has no test and no citing comment', () => {
+    expect(problemsWith({ unmodelled: new Map() })).toEqual([
       'S-VOTE-3 (three): no comment in models/ or src/ cites it; no title of a test carries it',
     ]);
   });
 
-  test('a consequence of a rule that nothing holds', () => {
-    expect(faults({ files: new Map() })).toEqual([
+  test('reports a rule that follows from an uncovered rule', () => {
+    expect(problemsWith({ files: new Map() })).toEqual([
       'S-VOTE-1 (one): no comment in models/ or src/ cites it',
       'S-VOTE-2 is said to follow from S-VOTE-1, which no test holds',
     ]);
   });
 
-  test('a declaration that is no longer true', () => {
-    const unmodelled = new Map([...sound.unmodelled, ['S-VOTE-1', 'because']]);
-    expect(faults({ unmodelled })[0]).toContain('S-VOTE-1 is declared unmodelled, but models/a.ts cites it');
+  test('reports a rule that is declared unmodelled but is implemented and tested', () => {
+    const unmodelled = new Map([...complete.unmodelled, ['S-VOTE-1', 'because']]);
+    expect(problemsWith({ unmodelled })[0]).toContain(
+      'S-VOTE-1 is declared unmodelled, but models/a.ts cites it',
+    );
   });
 
-  test('a quirk without a test, and ids that do not exist', () => {
-    const tests = new Map([...sound.tests, ['S-VOTE-9', ['test/b.test.ts']]]);
-    expect(faults({ quirks: new Set(), tests })).toEqual([
+  test('reports an untested quirk and an unknown rule id', () => {
+    const tests = new Map([...complete.tests, ['S-VOTE-9', ['test/b.test.ts']]]);
+    expect(problemsWith({ quirks: new Set(), tests })).toEqual([
       'quirk 1 (odd): no title of a test names it',
       'test/b.test.ts names S-VOTE-9, which is not in docs/rules.md',
     ]);
   });
 
-  test('a catalogue with an id twice, or with a line that is no rule', () => {
+  test('rejects a catalogue with a duplicate id or a malformed line', () => {
     expect(() => readCatalogue('- **S-VOTE-1** one\n- **S-VOTE-1** again')).toThrow('S-VOTE-1 stands twice');
     expect(() => readCatalogue('- S-VOTE-1 one')).toThrow('docs/rules.md:1');
   });

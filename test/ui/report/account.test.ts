@@ -7,7 +7,7 @@ import { accountOf, type ReportContext, reportText } from '../../../src/ui/repor
 import { expectGolden } from './golden.ts';
 import { recordedDeployment, recording, renamed } from './recordings.ts';
 
-const three = recordedDeployment(3, 3, 2);
+const threeSentinels = recordedDeployment(3, 3, 2);
 
 const LONG_NAMES = {
   s1: 'redis-sentinel-1',
@@ -25,7 +25,7 @@ const STEPS = [
   { text: 'the data is intact', verdict: null, detail: 'no data was written' },
 ];
 
-const TEST = {
+const FAILOVER_TEST = {
   name: 'mymaster',
   master: 'r1',
   isWatched: true,
@@ -41,7 +41,7 @@ const TEST = {
   steps: STEPS,
 };
 
-function context(deployment?: Deployment): ReportContext {
+function reportContext(deployment?: Deployment): ReportContext {
   return {
     ...(deployment === undefined ? {} : { deployment }),
     tests: [],
@@ -51,63 +51,66 @@ function context(deployment?: Deployment): ReportContext {
   };
 }
 
-const crowd: Deployment = recordedDeployment(9, 5, 5);
+const largeDeployment: Deployment = recordedDeployment(9, 5, 5);
 
-const STORIES: Readonly<Record<string, readonly [RunDocument, ReportContext]>> = {
-  'master-kill': [recording('master-kill'), { ...context(three), tests: [TEST] }],
-  'long-names': [renamed(recording('master-kill'), LONG_NAMES), context()],
-  'master-pause-short': [recording('master-pause-short'), context(three)],
-  'master-reboot-quick': [recording('master-reboot-quick'), context(three)],
-  'manual-failover': [recording('manual-failover'), context(three)],
-  'partition-master-with-client': [recording('partition-master-with-client'), context(three)],
-  'two-sentinels-down': [recording('two-sentinels-down'), context(three)],
-  'overtaken-failover': [recording('overtaken-failover'), context()],
-  'four-replicas': [recording('four-replicas-parallel4'), context(recordedDeployment(3, 5, 2))],
-  'five-sentinels': [recording('five-sentinels'), context(recordedDeployment(5, 3, 3))],
-  crowd: [recording('five-sentinels'), context(crowd)],
+const CASES: Readonly<Record<string, readonly [RunDocument, ReportContext]>> = {
+  'master-kill': [recording('master-kill'), { ...reportContext(threeSentinels), tests: [FAILOVER_TEST] }],
+  'long-names': [renamed(recording('master-kill'), LONG_NAMES), reportContext()],
+  'master-pause-short': [recording('master-pause-short'), reportContext(threeSentinels)],
+  'master-reboot-quick': [recording('master-reboot-quick'), reportContext(threeSentinels)],
+  'manual-failover': [recording('manual-failover'), reportContext(threeSentinels)],
+  'partition-master-with-client': [recording('partition-master-with-client'), reportContext(threeSentinels)],
+  'two-sentinels-down': [recording('two-sentinels-down'), reportContext(threeSentinels)],
+  'overtaken-failover': [recording('overtaken-failover'), reportContext()],
+  'four-replicas': [recording('four-replicas-parallel4'), reportContext(recordedDeployment(3, 5, 2))],
+  'five-sentinels': [recording('five-sentinels'), reportContext(recordedDeployment(5, 3, 3))],
+  crowd: [recording('five-sentinels'), reportContext(largeDeployment)],
 };
 
-describe('the account of a run', () => {
-  for (const [name, [document, given]] of Object.entries(STORIES)) {
+describe('the run report', () => {
+  for (const [name, [document, baseContext]] of Object.entries(CASES)) {
     const run = { ...document, settings: { quorum: null, downAfterMs: null, failoverTimeoutMs: null } };
-    const told = { ...given, noFailover: whyNoFailover(explainDocument(run, given.deployment)) };
+    const fullContext = {
+      ...baseContext,
+      noFailover: whyNoFailover(explainDocument(run, baseContext.deployment)),
+    };
 
-    it(`tells ${name}`, () => {
-      expectGolden(name, reportText(document, told, { colour: false }));
+    it(`matches the golden file for ${name}`, () => {
+      expectGolden(name, reportText(document, fullContext, { colour: false }));
     });
 
-    it(`of ${name} fits 100 columns and is the same text with colour`, () => {
-      const text = reportText(document, told, { colour: false });
+    it(`for ${name} fits in 100 columns and has the same text with colour`, () => {
+      const text = reportText(document, fullContext, { colour: false });
       expect(text.split('\n').filter((line) => line.length > 100 || line !== line.trimEnd())).toEqual([]);
-      expect(stripVTControlCharacters(reportText(document, told, { colour: true }))).toBe(text);
+      expect(stripVTControlCharacters(reportText(document, fullContext, { colour: true }))).toBe(text);
     });
   }
 
-  it('gives the answer before it works out what applications see', () => {
-    const asked: string[] = [];
+  it('yields the headline before computing the client library forecasts', () => {
+    const calls: string[] = [];
     const applications = () => {
-      asked.push('applications');
+      calls.push('applications');
       return null;
     };
-    const given = { ...context(three), tests: [TEST], applications };
-    const account = accountOf(recording('master-kill'), given, { colour: false });
-    expect(account.next().value).toBe('When r1 dies, r2 takes over after 6.2 s.');
-    expect(asked).toEqual([]);
-    expect([...account]).not.toHaveLength(0);
-    expect(asked).toEqual(['applications']);
+    const baseContext = { ...reportContext(threeSentinels), tests: [FAILOVER_TEST], applications };
+    const paragraphs = accountOf(recording('master-kill'), baseContext, { colour: false });
+    expect(paragraphs.next().value).toBe('When r1 dies, r2 takes over after 6.2 s.');
+    expect(calls).toEqual([]);
+    expect([...paragraphs]).not.toHaveLength(0);
+    expect(calls).toEqual(['applications']);
   });
 
-  it('tells once of Sentinels that announce one address, though they displace each other at each hello', () => {
+  it('reports Sentinels that announce the same address only once, although they replace each other at every hello', () => {
     const document = recording('master-kill');
     const first = document.events.find(({ event }) => event === '+sdown')!;
-    const displaced = [0, 1, 2, 3].flatMap((turn) =>
+    const replacements = [0, 1, 2, 3].flatMap((round) =>
       ['+sentinel-invalid-addr', '+sentinel'].map((event) => {
-        const message = `sentinel ${turn % 2 === 0 ? 'a' : 'b'} s2 26379 @ mymaster r1 6379`;
-        return { ...first, t: first.t + 4000 * turn, node: 's1', event, message };
+        const message = `sentinel ${round % 2 === 0 ? 'a' : 'b'} s2 26379 @ mymaster r1 6379`;
+        return { ...first, t: first.t + 4000 * round, node: 's1', event, message };
       }),
     );
-    const events = [...document.events, ...displaced].sort((a, b) => a.t - b.t);
-    const text = reportText({ ...document, events }, context(three), { colour: false });
+    const events = [...document.events, ...replacements].sort((a, b) => a.t - b.t);
+    const text = reportText({ ...document, events }, reportContext(threeSentinels), { colour: false });
     expect(text.match(/several announce one address/g)).toHaveLength(1);
     expect(text).not.toContain('meets');
   });
@@ -115,9 +118,11 @@ describe('the account of a run', () => {
   it.each([
     [{}, 'reads only · none refused'],
     [{ NOREPLICA: 3 }, 'reads only\n'],
-  ])('tells of a client that only reads, refused %j', (refused, words) => {
+  ])('describes a read-only client with refusals %j', (refused, expected) => {
     const document = recording('master-kill');
     const reader = { ...document.clients[0]!, acked: 0, gaps: [], refused, refusedAt: {}, lost: null };
-    expect(reportText({ ...document, clients: [reader] }, context(), { colour: false })).toContain(words);
+    expect(reportText({ ...document, clients: [reader] }, reportContext(), { colour: false })).toContain(
+      expected,
+    );
   });
 });

@@ -6,7 +6,7 @@ import { expectGolden } from './golden.ts';
 
 const at = { file: 'sentinel.conf', line: 3, column: 10 };
 
-it('prints diagnostics with position, what was found and expected, and a way out', () => {
+it('formats a diagnostic with its position, found and expected values, and hint', () => {
   const texts = [
     formatDiagnostic({
       severity: 'error',
@@ -28,7 +28,7 @@ it('prints diagnostics with position, what was found and expected, and a way out
   expectGolden('diagnostics', texts.join('\n'));
 });
 
-it('explains every event in words that fit the page', () => {
+it('the glossary describes every event within the page width', () => {
   expectGolden('glossary', glossaryText(100));
   expect(meaningOf('no-such-event')).toBe('');
 });
@@ -50,6 +50,6 @@ it.each([
   [count(1, 'write'), '1 write'],
   [count(2418, 'write'), '2,418 writes'],
   [list(['a', 'b', 'c']), 'a, b and c'],
-])('writes numbers for people: %s', (written, expected) => {
-  expect(written).toBe(expected);
+])('formats numbers and lists readably: %s', (actual, expected) => {
+  expect(actual).toBe(expected);
 });

@@ -1,4 +1,4 @@
-/** Golden text files: `UPDATE_GOLDEN=1` rewrites them. */
+/** Compares text with a golden file. `UPDATE_GOLDEN=1` rewrites the file instead. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 

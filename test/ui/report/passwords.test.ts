@@ -7,7 +7,10 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-/** The example deployment without some of its lines. */
+/**
+ * Copies the example deployment to a temporary folder, without the config lines that contain these
+ * directives.
+ */
 function exampleWithout(...directives: string[]): string {
   const folder = temporaryFolder();
   cpSync('examples/redis-ha', folder, { recursive: true });
@@ -18,14 +21,14 @@ function exampleWithout(...directives: string[]): string {
     writeFileSync(
       path,
       lines
-        .filter((line) => !directives.some((word) => line.includes(word) && !line.startsWith('#')))
+        .filter((line) => !directives.some((directive) => line.includes(directive) && !line.startsWith('#')))
         .join('\n'),
     );
   }
   return folder;
 }
 
-test('1 master, 2 replicas, 3 sentinels without auth-pass: the account says that the master was down all along (S-PING-4)', () => {
+test('1 master, 2 replicas, 3 sentinels without auth-pass: the report says that the master was marked as down from the start (S-PING-4)', () => {
   const prepared = prepare(exampleWithout('auth-pass'));
   const { document, tests } = simulate(prepared, 1);
   expect(document.events.filter(({ event, t }) => event === '+sdown' && t < 0)).toHaveLength(3);

@@ -1,4 +1,4 @@
-/** Recordings of real clusters as run documents, with the deployment that was recorded. */
+/** Test fixtures: recordings of real clusters as run results, and the deployment that was recorded. */
 import { readFileSync } from 'node:fs';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../models/sentinel/config.ts';
@@ -15,7 +15,7 @@ export function recording(name: string): RunDocument {
 
 const at = { file: 'scenario.yaml', line: 1, column: 1 };
 
-/** The recorded topology: r1 is the master, with min-replicas-to-write 1. */
+/** The recorded topology. r1 is the master and has min-replicas-to-write 1. */
 export function recordedDeployment(sentinels: number, redis: number, quorum: number): Deployment {
   const master = {
     ...defaultMonitoredMaster('mymaster', 'r1', 6379, quorum),
@@ -53,7 +53,7 @@ export function recordedDeployment(sentinels: number, redis: number, quorum: num
   };
 }
 
-/** The same run with other names, as a whole-word replacement. */
+/** Returns the run with its nodes renamed, by whole-word replacement. */
 export function renamed(document: RunDocument, names: Readonly<Record<string, string>>): RunDocument {
   const text = JSON.stringify(document).replace(/\b[rs]\d\b/g, (name) => names[name] ?? name);
   return JSON.parse(text) as RunDocument;

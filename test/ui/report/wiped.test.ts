@@ -1,4 +1,4 @@
-/** What is advised to keep writes that a master has not saved when it is back. */
+/** Tests the report's advice when a master restarts without the writes it had acknowledged. */
 import { expect, it } from 'vitest';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
@@ -6,8 +6,8 @@ import { HOPELESS, type Setting, scenario } from '../../analysis/explain/scenari
 
 const UNSAVED = { r1: ['save ""'], r2: ['save ""'], r3: ['save ""'] };
 
-/** The master is back `after` its crash, with nothing of what it acknowledged. */
-function told(setting: Setting, after: string): string {
+/** The report of a run in which the master crashes at 5 s and restarts at `restartAt`, without its data. */
+function reportAfterRestart(setting: Setting, restartAt: string): string {
   const master = setting.watched ?? 'r1';
   const redis = Object.fromEntries(
     Object.entries(UNSAVED).map(([name, lines]) => [name, [...lines, ...(setting.redis?.[name] ?? [])]]),
@@ -15,7 +15,7 @@ function told(setting: Setting, after: string): string {
   const clients = [{ name: 'app', at: 'r1', write: '100ms' }];
   const timeline = [
     { at: '5s', kill: master },
-    { at: after, start: master },
+    { at: restartAt, start: master },
   ];
   const prepared = scenario(timeline, { clients, ...setting, redis });
   const { document, tests } = simulate(prepared, 1);
@@ -26,17 +26,17 @@ function told(setting: Setting, after: string): string {
 
 const ADVICE = 'It must stay down for longer than down-after, or save what it acknowledges.';
 
-it('back before down-after: a longer absence would have kept them', () => {
-  expect(told({}, '6s')).toContain(ADVICE);
+it('restart within down-after: advises staying down longer, or saving', () => {
+  expect(reportAfterRestart({}, '6s')).toContain(ADVICE);
 });
 
-it('1 sentinel with quorum 2: staying down longer helps nobody, saving does', () => {
-  for (const after of ['6s', '35s']) {
-    const text = told({ sentinels: 1, replicas: 1 }, after);
+it('1 sentinel with quorum 2: advises only saving, because staying down would not cause a failover', () => {
+  for (const restartAt of ['6s', '35s']) {
+    const text = reportAfterRestart({ sentinels: 1, replicas: 1 }, restartAt);
     expect(text).toContain('(R-LOSS-7). It must save what it acknowledges.');
   }
 });
 
-it.each(Object.entries(HOPELESS))('%s: it is never advised to stay down', (_, [setting]) => {
-  expect(told(setting, '6s')).not.toContain('stay down');
+it.each(Object.entries(HOPELESS))('%s: never advises staying down', (_, [setting]) => {
+  expect(reportAfterRestart(setting, '6s')).not.toContain('stay down');
 });

@@ -1,40 +1,39 @@
-/** What each event of a run means, for a reader who has never seen Sentinel. */
+/** The event glossary: what each event means, for readers who do not know Sentinel. */
 import { EVENT_TOPICS, EVENTS, isEventName } from '../../../../models/events.ts';
 import { wrap } from '../../../util/text/wrap.ts';
 
-/** One line about an event; empty for an unknown one. */
+/** One-line description of an event. Empty for an unknown event. */
 export function meaningOf(event: string): string {
   return isEventName(event) ? EVENTS[event].meaning : '';
 }
 
-/** The names of all events. */
 export function eventNames(): string[] {
   return Object.keys(EVENTS);
 }
 
-/** True when the word is part of the event's name, or of its meaning. */
-function mentions(event: string, word: string): boolean {
-  return `${event}\n${meaningOf(event)}`.toLowerCase().includes(word.toLowerCase());
+/** True if the search term occurs in the event's name or description, ignoring case. */
+function matchesSearch(event: string, searchTerm: string): boolean {
+  return `${event}\n${meaningOf(event)}`.toLowerCase().includes(searchTerm.toLowerCase());
 }
 
 /**
- * The events, group by group, with their meanings in a second column.
- * @param word shows only what has it in its name or meaning; empty: everything.
- * @returns an empty text when nothing has it.
+ * Formats the events by topic, with their descriptions in a second column.
+ * @param searchTerm Shows only events that have this text in their name or description. Empty shows all.
+ * @returns An empty string if no event matches.
  */
 export function glossaryText(
   width: number,
-  word = '',
+  searchTerm = '',
   heading: (title: string) => string = (title) => title,
 ): string {
   const blocks = Object.entries(EVENT_TOPICS).flatMap(([title, events]) => {
-    const shown = Object.keys(events).filter((event) => mentions(event, word));
-    return shown.length === 0 ? [] : [[heading(title), ...rows(shown, width)].join('\n')];
+    const shown = Object.keys(events).filter((event) => matchesSearch(event, searchTerm));
+    return shown.length === 0 ? [] : [[heading(title), ...formatRows(shown, width)].join('\n')];
   });
   return blocks.join('\n\n');
 }
 
-function rows(events: readonly string[], width: number): string[] {
+function formatRows(events: readonly string[], width: number): string[] {
   const nameWidth = Math.max(...events.map((event) => event.length)) + 4;
   return events.flatMap((event) =>
     wrap(meaningOf(event), width - nameWidth).map(

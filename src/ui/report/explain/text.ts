@@ -1,4 +1,4 @@
-/** An explanation as text for a page of one hundred columns. */
+/** Formats the output of `explain` as text, 100 columns wide. */
 
 import type { Explanation, Finding, FindingKind, Step } from '../../../analysis/explain/explanation.ts';
 import { moment, span } from '../../../util/text/numbers.ts';
@@ -6,10 +6,10 @@ import type { Paint } from '../../../util/text/paint.ts';
 import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
 const TIME_WIDTH = 11;
-const NODE_MAX = 18;
+const MAX_NODE_WIDTH = 18;
 const LABEL_WIDTH = 14;
 
-/** The whole text, without a line break at its end. */
+/** The complete text, without a trailing newline. */
 export function explanationText(explanation: Explanation, paint: Paint): string {
   const { findings } = explanation;
   const blocks = [headerText(explanation, paint)];
@@ -29,14 +29,14 @@ function headerText(
     span(durationMs),
     ...(source === '' ? [] : [source]),
   ];
-  const known =
+  const basisText =
     basis === 'simulation'
       ? 'Every number is read from the simulated cluster at the moment it tells of.'
       : 'Told from the events of a run document alone; what they do not show is said.';
   return [
     paint.bold(facts.join('   ')),
     ...(about === '' ? [] : wrap(about, PAGE_WIDTH)),
-    ...wrap(known, PAGE_WIDTH).map((line) => paint.dim(line)),
+    ...wrap(basisText, PAGE_WIDTH).map((line) => paint.dim(line)),
   ];
 }
 
@@ -51,24 +51,27 @@ const MARKS: Readonly<Record<FindingKind, (paint: Paint) => string>> = {
 
 function findingText(finding: Finding, paint: Paint): string[] {
   const title = wrap(finding.title, PAGE_WIDTH - 2);
-  const nodeWidth = Math.min(NODE_MAX, Math.max(2, ...finding.steps.map(({ node }) => node?.length ?? 0)));
+  const nodeWidth = Math.min(
+    MAX_NODE_WIDTH,
+    Math.max(2, ...finding.steps.map(({ node }) => node?.length ?? 0)),
+  );
   return [
     `${MARKS[finding.kind](paint)} ${paint.bold(title[0]!)}`,
     ...title.slice(1).map((line) => `  ${paint.bold(line)}`),
     ...finding.steps.flatMap((each) => stepText(each, nodeWidth, paint)),
-    ...notes('played on', finding.ahead === null ? [] : [finding.ahead.text]),
-    ...notes('to change it', finding.toChange),
-    ...notes('not known', finding.unknown),
+    ...labelledNotes('played on', finding.ahead === null ? [] : [finding.ahead.text]),
+    ...labelledNotes('to change it', finding.toChange),
+    ...labelledNotes('not known', finding.unknown),
   ];
 }
 
-function stepText(each: Step, nodeWidth: number, paint: Paint): string[] {
+function stepText(step: Step, nodeWidth: number, paint: Paint): string[] {
   const indent = TIME_WIDTH + 2 + nodeWidth + 2;
-  const rule = each.rule === null ? '' : ` (${each.rule})`;
-  const sentence = `${each.what}${each.because === '' ? '' : `: ${each.because}`}${rule}`;
-  const time = (each.at === null ? '' : moment(each.at)).padStart(TIME_WIDTH);
+  const rule = step.rule === null ? '' : ` (${step.rule})`;
+  const sentence = `${step.what}${step.because === '' ? '' : `: ${step.because}`}${rule}`;
+  const time = (step.at === null ? '' : moment(step.at)).padStart(TIME_WIDTH);
   const node =
-    (each.node ?? '').length > nodeWidth ? `${each.node!.slice(0, nodeWidth - 1)}…` : (each.node ?? '');
+    (step.node ?? '').length > nodeWidth ? `${step.node!.slice(0, nodeWidth - 1)}…` : (step.node ?? '');
   return wrap(sentence, PAGE_WIDTH - indent).map((line, index) => {
     const left = index === 0 ? `${time}  ${node.padEnd(nodeWidth)}  ` : ' '.repeat(indent);
     return (
@@ -80,7 +83,7 @@ function stepText(each: Step, nodeWidth: number, paint: Paint): string[] {
   });
 }
 
-function notes(label: string, sentences: readonly string[]): string[] {
+function labelledNotes(label: string, sentences: readonly string[]): string[] {
   return sentences.flatMap((sentence, index) =>
     labelled(index === 0 ? `  ${label}` : '', wrap(sentence, PAGE_WIDTH - LABEL_WIDTH - 2), LABEL_WIDTH + 2),
   );

@@ -1,4 +1,4 @@
-/** The text account of a run: what happened, how long it took, what clients saw, what to make of it. */
+/** The text report of a run: what happened, how long it took, what clients saw, and notes on the result. */
 import type { Forecasts } from '../../../analysis/clients/forecast.ts';
 import { type StoryContext, storyContext } from '../../../analysis/explain/context.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
@@ -19,19 +19,25 @@ import { timelineText } from './timeline.ts';
 
 export interface ReportContext {
   readonly deployment?: Deployment;
-  /** The failover test of each master; empty for a scenario. */
+  /** Result of the built-in failover test for each master. Empty if a scenario was run. */
   readonly tests: readonly MasterVerdict[];
-  /** The command that runs this again. */
+  /** The command that reproduces the run. */
   readonly replay: string;
-  /** `60 s simulated in 2.1 ms, 28,000 × real time`; empty to leave it out. */
+  /** Such as `60 s simulated in 2.1 ms, 28,000 × real time`. Empty to omit it. */
   readonly speed: string;
-  /** Why no replica was promoted: what `explain` says of it. */
+  /** Why no replica was promoted, as determined by `explain`. */
   readonly noFailover: readonly NoFailover[];
-  /** Client → what it waited for in each of its gaps. */
+  /** By client name: what the client was waiting for during each of its outages. */
   readonly waits?: ReadonlyMap<string, readonly string[]>;
-  /** What applications see, by their client library; worked out once what stands above it is told. */
+  /**
+   * Predicts what applications see with each client library. Called only after the paragraphs above it have
+   * been produced.
+   */
   readonly applications?: () => Forecasts | null;
-  /** What a lost name would do to this deployment, in a sentence or two; worked out as late. */
+  /**
+   * Describes, in a sentence or two, how a hostname that stops resolving would affect the deployment. Also
+   * called lazily.
+   */
   readonly slowNames?: () => string | null;
 }
 
@@ -41,12 +47,14 @@ export interface ReportOptions {
 
 const LABEL_WIDTH = 10;
 
-/** The whole account, without a line break at its end. */
+/** The complete report, without a trailing newline. */
 export function reportText(document: RunDocument, context: ReportContext, options: ReportOptions): string {
   return [...accountOf(document, context, options)].join('\n\n');
 }
 
-/** Its paragraphs, each as soon as it can be told: the answer comes first, and what takes longer has not begun by then. */
+/**
+ * Yields the report's paragraphs lazily, so the headline can be printed before the slower parts are computed.
+ */
 export function* accountOf(
   document: RunDocument,
   context: ReportContext,
@@ -63,44 +71,48 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   for (const text of pinnedText(document, tests, deployment?.pinned ?? [])) yield wrap(text, PAGE_WIDTH);
   const forecasts = applications?.() ?? null;
   if (forecasts !== null) yield applicationsText(forecasts, paint);
-  const told = document.actions.length === 0 ? { ...document, events: fromTheStart(document) } : document;
-  const story = storyContext(told, deployment);
+  const shownDocument =
+    document.actions.length === 0 ? { ...document, events: fromTheStart(document) } : document;
+  const story = storyContext(shownDocument, deployment);
   yield headerText(story, paint);
   if (tests.length > 1) {
-    for (const test of tests) yield* chapterText(document, context, test, paint);
+    for (const test of tests) yield* masterSections(document, context, test, paint);
   } else {
-    yield* courseText(story, tests[0], noFailover, waits, paint);
+    yield* timelineSections(story, tests[0], noFailover, waits, paint);
   }
   yield expectationsText(document, paint);
   yield notesText(story, slowNames?.() ?? null, paint);
-  yield closingText(context, paint);
+  yield footerText(context, paint);
 }
 
-/** Of a deployment with several masters: what became of one. */
-function chapterText(
+/** The sections for one master of a deployment that has several. */
+function masterSections(
   document: RunDocument,
   { tests, deployment }: ReportContext,
   test: MasterVerdict,
   paint: Paint,
 ): string[][] {
-  const chapter = chapterOf(document, deployment, test, tests);
-  const story = storyContext(chapter.document, chapter.deployment);
-  return [[paint.bold(`── ${test.name} ──`)], ...courseText(story, test, [], new Map(), paint)];
+  const masterRun = chapterOf(document, deployment, test, tests);
+  const story = storyContext(masterRun.document, masterRun.deployment);
+  return [[paint.bold(`── ${test.name} ──`)], ...timelineSections(story, test, [], new Map(), paint)];
 }
 
-/** What happened, how long it took, and what it was like for clients; then the steps of a test. */
-function courseText(
+/** The timeline, the failover phases and client results, and the steps of the failover test. */
+function timelineSections(
   story: StoryContext,
   test: MasterVerdict | undefined,
   noFailover: readonly NoFailover[],
   waits: NonNullable<ReportContext['waits']>,
   paint: Paint,
 ): string[][] {
-  // The answer to a test has said it already.
-  const missed = test === undefined ? noFailover : [];
+  // For a failover test, the headline already explains why no failover happened.
+  const unreportedReasons = test === undefined ? noFailover : [];
   return [
     timelineText(story, paint),
-    [...outcomeText(story, missed), ...clientsText(story.document.clients, waits, LABEL_WIDTH, paint)],
+    [
+      ...outcomeText(story, unreportedReasons),
+      ...clientsText(story.document.clients, waits, LABEL_WIDTH, paint),
+    ],
     stepsText(test?.steps ?? [], paint),
   ];
 }
@@ -133,7 +145,7 @@ function startName(failover: RunFailover, startAt: number): string {
     : 'SDOWN';
 }
 
-function mark(verdict: boolean | null, paint: Paint): string {
+function verdictMark(verdict: boolean | null, paint: Paint): string {
   if (verdict === null) return paint.yellow('?');
   return verdict ? paint.green('✓') : paint.red('✗');
 }
@@ -143,7 +155,7 @@ function stepsText(steps: readonly StepVerdict[], paint: Paint): string[] {
   return steps.flatMap((step, index) => {
     const left = `${String(index + 1).padStart(2)} ${step.text.padEnd(width)}`;
     const details = wrap(step.detail, Math.max(20, PAGE_WIDTH - left.length - 3));
-    const first = `${left}${mark(step.verdict, paint)}  ${details[0] ?? ''}`.trimEnd();
+    const first = `${left}${verdictMark(step.verdict, paint)}  ${details[0] ?? ''}`.trimEnd();
     return [first, ...details.slice(1).map((line) => ' '.repeat(left.length + 3) + line)];
   });
 }
@@ -152,7 +164,7 @@ function expectationsText(document: RunDocument, paint: Paint): string[] {
   const width = Math.max(0, ...document.expectations.map((expectation) => expectation.expect.length)) + 2;
   return document.expectations.map((expectation, index) => {
     const label = (index === 0 ? 'expected' : '').padEnd(LABEL_WIDTH);
-    const verdict = mark(expectation.held, paint);
+    const verdict = verdictMark(expectation.held, paint);
     return `${label}${expectation.expect.padEnd(width)}${verdict}  ${expectation.observed}`.trimEnd();
   });
 }
@@ -161,13 +173,16 @@ const NOTES_WIDTH = 16;
 
 function notesText(context: StoryContext, slowNames: string | null, paint: Paint): string[] {
   const sentences = [...surprisesOf(context), ...(slowNames === null ? [] : [slowNames])];
-  const known = sentences.flatMap((sentence, index) =>
+  const noteLines = sentences.flatMap((sentence, index) =>
     labelled(index === 0 ? 'worth knowing' : '', bullet(sentence), NOTES_WIDTH),
   );
-  const missing = context.document.unmodelled.flatMap((sentence, index) =>
+  const unmodelledLines = context.document.unmodelled.flatMap((sentence, index) =>
     labelled(index === 0 ? 'notes' : '', wrap(sentence, PAGE_WIDTH - NOTES_WIDTH), NOTES_WIDTH),
   );
-  return [...known.map((line) => line.replace(/^worth knowing/, paint.bold('worth knowing'))), ...missing];
+  return [
+    ...noteLines.map((line) => line.replace(/^worth knowing/, paint.bold('worth knowing'))),
+    ...unmodelledLines,
+  ];
 }
 
 function bullet(sentence: string): string[] {
@@ -176,10 +191,10 @@ function bullet(sentence: string): string[] {
   );
 }
 
-function closingText(context: ReportContext, paint: Paint): string[] {
-  const again = labelled('again', [context.replay], LABEL_WIDTH).join('');
-  if (context.speed === '') return [again];
-  const room = PAGE_WIDTH - again.length - context.speed.length;
-  if (room >= 3) return [`${again}${' '.repeat(room)}${paint.dim(context.speed)}`];
-  return [again, `${' '.repeat(LABEL_WIDTH)}${paint.dim(context.speed)}`];
+function footerText(context: ReportContext, paint: Paint): string[] {
+  const replayLine = labelled('again', [context.replay], LABEL_WIDTH).join('');
+  if (context.speed === '') return [replayLine];
+  const freeWidth = PAGE_WIDTH - replayLine.length - context.speed.length;
+  if (freeWidth >= 3) return [`${replayLine}${' '.repeat(freeWidth)}${paint.dim(context.speed)}`];
+  return [replayLine, `${' '.repeat(LABEL_WIDTH)}${paint.dim(context.speed)}`];
 }

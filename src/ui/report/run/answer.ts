@@ -1,4 +1,7 @@
-/** The first lines of an account: what the crash of each master comes to, for a reader who has never heard of Sentinel. */
+/**
+ * The first paragraphs of a run report: the outcome of each master's crash, for readers who do not know
+ * Sentinel.
+ */
 import { basename } from 'node:path';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { Deployment, PinnedApplication } from '../../../domain/deployment/deployment.ts';
@@ -7,7 +10,7 @@ import { pinnedName } from '../../../simulation/run/failoverTest.ts';
 import { isWaitingForReturn, type MasterVerdict } from '../../../simulation/run/steps.ts';
 import { count, list, roughly, setting, span } from '../../../util/text/numbers.ts';
 
-/** A paragraph for each master; those that nobody replaces come first. */
+/** One paragraph per master. Masters without a failover come first. */
 export function answersOf(
   run: RunDocument,
   tests: readonly MasterVerdict[],
@@ -17,48 +20,54 @@ export function answersOf(
   const ordered = [...tests].sort((a, b) => isReplaced(a) - isReplaced(b));
   return ordered.map((test) =>
     [
-      takeoverText(test, noFailover),
+      failoverText(test, noFailover),
       ...writesText(run, test),
-      ...returnText(run, test),
+      ...rejoinText(run, test),
       ...lossText(run, test),
     ].join(' '),
   );
 }
 
-function takeoverText(test: MasterVerdict, noFailover: readonly NoFailover[]): string {
+function failoverText(test: MasterVerdict, noFailover: readonly NoFailover[]): string {
   const { name, master, heir, tookMs, crashAt, backAt } = test;
   if (heir !== null && tookMs !== null)
     return `When ${master} dies, ${heir} takes over after ${tookMs < 10_000 ? roughly(tookMs) : span(tookMs)}.`;
   if (!test.isWatched) {
-    const byHand = test.servers.length > 1 ? ', or makes a replica the master by hand' : '';
-    return `Nobody takes over when ${master} dies: there is no Sentinel. Nobody can write until somebody starts it again${byHand}.`;
+    const manualOption = test.servers.length > 1 ? ', or makes a replica the master by hand' : '';
+    return `Nobody takes over when ${master} dies: there is no Sentinel. Nobody can write until somebody starts it again${manualOption}.`;
   }
-  const own = noFailover.filter((each) => each.master === name);
-  const lasting = own.find((each) => each.lasting !== null)?.lasting;
-  if (lasting) {
-    const { why, at, mend } = lasting;
+  const reasons = noFailover.filter((each) => each.master === name);
+  const permanentBlocker = reasons.find((each) => each.lasting !== null)?.lasting;
+  if (permanentBlocker) {
+    const { why, at, mend } = permanentBlocker;
     return `Nobody takes over when ${master} dies: ${why} (${at.file}:${at.line}). ${mend}`;
   }
-  const because = own.length === 0 ? '' : `: ${own.at(-1)!.because}`;
+  const because = reasons.length === 0 ? '' : `: ${reasons.at(-1)!.because}`;
   return `In this run nobody takes over within ${setting(backAt - crashAt)} when ${master} dies${because}.`;
 }
 
-/** Sentinels that know a master by another address as a replica, too, let it follow itself. */
-function followsItself({ startUp, events }: RunDocument, { master, crashAt }: MasterVerdict): boolean {
+/**
+ * True if the master was made a replica of itself before the crash. Sentinels do this when they also know it
+ * as a replica under another address.
+ */
+function replicatesFromItself({ startUp, events }: RunDocument, { master, crashAt }: MasterVerdict): boolean {
   return [...startUp, ...events].some(
     ({ t, node, event, message }) =>
       t < crashAt && node === master && event === 'role-changed' && message === `replica ${master}`,
   );
 }
 
-/** Where nobody could write even before the crash, or the new master takes no writes before the old one is back. */
+/**
+ * A sentence for when writes failed even before the crash, or the new master refuses writes until the old one
+ * returns.
+ */
 function writesText(run: RunDocument, test: MasterVerdict): string[] {
-  const isOwnReplica = followsItself(run, test);
-  const mistaken = `the Sentinels take ${test.master} for a replica, too, and have made it follow itself`;
+  const isOwnReplica = replicatesFromItself(run, test);
+  const selfReplicaText = `the Sentinels take ${test.master} for a replica, too, and have made it follow itself`;
   if (test.heir === null && !test.isWritable && isOwnReplica)
-    return [`Nobody can write even before that: ${mistaken}.`];
+    return [`Nobody can write even before that: ${selfReplicaText}.`];
   if (test.heir !== null && !test.isWritable) {
-    const why = isOwnReplica ? `: ${mistaken}` : '';
+    const why = isOwnReplica ? `: ${selfReplicaText}` : '';
     const isNeverWritable = run.clients.find(({ name }) => name === test.client)?.acked === 0;
     return [`But nobody can write before ${isNeverWritable ? 'or after ' : ''}that${why}.`];
   }
@@ -66,8 +75,11 @@ function writesText(run: RunDocument, test: MasterVerdict): string[] {
   return isWaiting ? [`But nobody can write until ${test.master} is back.`] : [];
 }
 
-/** Where the cluster has one server less from then on, until somebody mends it. */
-function returnText(run: RunDocument, { heir, master, backAt, steps }: MasterVerdict): string[] {
+/**
+ * A sentence for when the old master cannot rejoin as a replica because its authentication fails, which needs
+ * a manual fix.
+ */
+function rejoinText(run: RunDocument, { heir, master, backAt, steps }: MasterVerdict): string[] {
   const isRefused = run.events.some(
     ({ t, node, event }) => t >= backAt && node === master && event === 'replica-auth-failed',
   );
@@ -81,8 +93,11 @@ function lossText(run: RunDocument, { client, missing }: MasterVerdict): string[
   return [`${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost.`];
 }
 
-/** Rules that tell on what an answer hangs: the run takes it as the owner means it. */
-const CONDITIONS = [
+/**
+ * Lint rules whose warnings qualify the headline, because the simulation assumes that the setup works as its
+ * owner intended.
+ */
+const CAVEAT_RULES = [
   'does-not-start',
   'sentinel-config-not-writable',
   'folder-not-writable',
@@ -93,22 +108,27 @@ const CONDITIONS = [
   'one-machine',
 ];
 
-/** What has to be so that it goes as in the run: an address that Docker picks, or files that belong to nobody in particular. */
+/**
+ * Caveats that must hold for real behaviour to match the run, such as which address Docker assigns, or who
+ * owns the files.
+ */
 export function conditionsText(
   deployment: Deployment | undefined,
   tests: readonly MasterVerdict[],
 ): string[] {
   const isReplaced = tests.some(({ heir }) => heir !== null);
   return (deployment?.notes ?? []).flatMap(({ rule, severity, message, at }) => {
-    if (!CONDITIONS.includes(rule ?? '') || severity !== 'warning') return [];
+    if (!CAVEAT_RULES.includes(rule ?? '') || severity !== 'warning') return [];
     const text = `${message.replace(/ \([\w-]+\)$/, '')} (${at.file}:${at.line}).`;
     if (isReplaced) return [`But ${text.replace(/^(?:A|All|On) /, (word) => word.toLowerCase())}`];
-    // Nobody takes over at the right address either, nor with all Sentinels.
+    // Irrelevant here: the failover would also fail with the right address, or with all Sentinels running.
     return rule === 'address-not-fixed' || rule === 'scaled-by-hand' ? [] : [text];
   });
 }
 
-/** For the applications that know one server only: what the takeover of another is worth to them. */
+/**
+ * Describes the downtime and lost writes, after a failover, of applications that connect to one fixed server.
+ */
 export function pinnedText(
   run: RunDocument,
   tests: readonly MasterVerdict[],
@@ -116,29 +136,29 @@ export function pinnedText(
 ): string[] {
   return tests.flatMap((test) => {
     const { master, heir, crashAt, endAt } = test;
-    const found = pinned.flatMap((each) => {
+    const affected = pinned.flatMap((each) => {
       const client =
         run.clients.find(({ name }) => name === pinnedName(each.service)) ??
         run.clients.find(({ name }) => name === each.service);
       return each.node === master && client !== undefined ? [{ ...each, client }] : [];
     });
-    const [first, ...others] = found;
+    const [first, ...others] = affected;
     if (heir === null || first === undefined) return [];
-    const waited = found.map(({ client }) => waitedBy(client, test));
-    const lost = Math.max(...found.map(({ client }) => client.lost?.count ?? 0));
+    const downtimesMs = affected.map(({ client }) => downtimeDuringTestMs(client, test));
+    const lost = Math.max(...affected.map(({ client }) => client.lost?.count ?? 0));
     const at = `${basename(first.at.file)}:${first.at.line}`;
-    const waitedFor = `${span(Math.max(...waited))} of the ${span(endAt - crashAt)} after the crash`;
+    const downtimeText = `${span(Math.max(...downtimesMs))} of the ${span(endAt - crashAt)} after the crash`;
     const writes = count(lost, 'acknowledged write');
     if (others.length === 0) {
       const loses = lost === 0 ? '' : `, and loses ${writes}`;
-      return `${first.service} asks no Sentinel and stays with ${master} (${at}): it cannot write for ${waitedFor}${loses}.`;
+      return `${first.service} asks no Sentinel and stays with ${master} (${at}): it cannot write for ${downtimeText}${loses}.`;
     }
     const lose = lost === 0 ? '' : `, and lose up to ${writes} each`;
-    return `${list(found.map(({ service }) => service))} ask no Sentinel and stay with ${master} (${at}): they cannot write for up to ${waitedFor}${lose}.`;
+    return `${list(affected.map(({ service }) => service))} ask no Sentinel and stay with ${master} (${at}): they cannot write for up to ${downtimeText}${lose}.`;
   });
 }
 
-function waitedBy({ gaps }: RunClient, { crashAt, endAt }: MasterVerdict): number {
+function downtimeDuringTestMs({ gaps }: RunClient, { crashAt, endAt }: MasterVerdict): number {
   return gaps.reduce(
     (sum, [from, to]) => sum + Math.max(0, Math.min(to, endAt) - Math.max(from, crashAt)),
     0,

@@ -1,4 +1,4 @@
-/** What applications see of a failover, a line for each client library. */
+/** The table that shows what applications see during a failover, with one row per client library. */
 
 import type { Forecast, Forecasts } from '../../../analysis/clients/forecast.ts';
 import { FAULT_NAMES, FAULTS, type Outcome } from '../../../experiment/runner/clientOutcomes.ts';
@@ -6,12 +6,12 @@ import { list, roughly, thousands } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
-const BETWEEN_COLUMNS = 3;
-const MOST_ROWS = 4;
-/** A longer name, as one with options is, stands above its figures. */
-const LONGEST_NAME = 24;
-/** A fifteenth unanswered retransmission is the last: Linux gives a connection up after 924 s at least. */
-const KERNEL_GIVES_UP = 'over 15 min';
+const COLUMN_GAP = 3;
+const MAX_ROWS = 4;
+/** Longer names, such as those with options, get their own line above their figures. */
+const MAX_NAME_WIDTH = 24;
+/** Linux drops a connection after 15 unanswered retransmissions, which takes at least 924 s. */
+const TCP_TIMEOUT_TEXT = 'over 15 min';
 
 function waitText(ms: number): string {
   return ms < 9_950 ? roughly(ms) : `${Math.round(ms / 1000)} s`;
@@ -19,33 +19,36 @@ function waitText(ms: number): string {
 
 function outcomeText({ end, waitMs, lost }: Outcome): string {
   if (end === 'gone') return 'gone with it';
-  if (end === 'forsaken') return KERNEL_GIVES_UP;
+  if (end === 'forsaken') return TCP_TIMEOUT_TEXT;
   const wait = end === 'waits' ? `over ${waitText(waitMs)}` : waitText(waitMs);
   return lost === 0 ? wait : `${wait}, ${thousands(lost)} lost`;
 }
 
-function mendText({ mend }: Forecast): string {
+function fixText({ mend }: Forecast): string {
   return mend === null ? '' : `${mend.text} (then ${waitText(mend.waitMs)})`;
 }
 
-/** Libraries that nobody is known to use here and that need nothing share a line. */
-function foldable({ isOwn, isWell, outcomes }: Forecast): boolean {
+/**
+ * True for a library that the deployment is not known to use, needs no fix and loses no writes. Such
+ * libraries share one line.
+ */
+function isCollapsible({ isOwn, isWell, outcomes }: Forecast): boolean {
   return !isOwn && isWell && Object.values(outcomes).every(({ lost }) => lost === 0);
 }
 
-/** `jedis and node-redis write again within 10 s each time.` */
-function foldedText(forecasts: readonly Forecast[]): string {
+/** Such as `jedis and node-redis write again within 10 s each time`. */
+function collapsedText(forecasts: readonly Forecast[]): string {
   const waits = forecasts.flatMap(({ outcomes }) => Object.values(outcomes).map(({ waitMs }) => waitMs));
   const names = list(forecasts.map(({ name }) => name));
   const verb = forecasts.length === 1 ? 'writes' : 'write';
   return `${names} ${verb} again within ${Math.ceil(Math.max(...waits) / 1000)} s each time`;
 }
 
-function legendText(hasLost: boolean, isMended: boolean, writesPerSecond: number): string {
+function legendText(hasLost: boolean, hasFixes: boolean, writesPerSecond: number): string {
   return [
     'the longest wait for writes (a lone acknowledged one does not end it)',
     ...(hasLost ? [`, and how many acknowledged ones (${writesPerSecond} a second) are lost`] : []),
-    ...(isMended ? ['; “then”: the longest of the three with that set'] : []),
+    ...(hasFixes ? ['; “then”: the longest of the three with that set'] : []),
   ].join('');
 }
 
@@ -53,33 +56,37 @@ export function applicationsText(
   { master, isOneOfSeveral, forecasts: all, writesPerSecond }: Forecasts,
   paint: Paint,
 ): string[] {
-  const folded = all.length > MOST_ROWS ? all.filter(foldable) : [];
-  const forecasts = all.filter((forecast) => !folded.includes(forecast));
-  const mends = forecasts.map(mendText);
+  const collapsed = all.length > MAX_ROWS ? all.filter(isCollapsible) : [];
+  const forecasts = all.filter((forecast) => !collapsed.includes(forecast));
+  const fixes = forecasts.map(fixText);
   const titles = [
     isOneOfSeveral ? `writes to ${master}` : 'your application',
     ...FAULT_NAMES.map((fault) => FAULTS[fault].title),
   ];
   const rows = forecasts.map(({ name, outcomes }) => [
-    name.length > LONGEST_NAME ? '' : name,
+    name.length > MAX_NAME_WIDTH ? '' : name,
     ...FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),
   ]);
   const widths = titles.map(
-    (title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)) + BETWEEN_COLUMNS,
+    (title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)) + COLUMN_GAP,
   );
-  const line = (cells: readonly string[]) =>
+  const formatRow = (cells: readonly string[]) =>
     cells.map((cell, column) => cell.padEnd(widths[column]!)).join('');
-  const left = widths.reduce((sum, width) => sum + width, 0);
+  const tableWidth = widths.reduce((sum, width) => sum + width, 0);
   const hasLost = forecasts.some(({ outcomes }) => FAULT_NAMES.some((fault) => outcomes[fault].lost > 0));
-  const isMended = mends.some((text) => text !== '');
+  const hasFixes = fixes.some((text) => text !== '');
   return [
-    paint.dim(`${line(titles)}${isMended ? 'to set' : ''}`.trimEnd()),
-    ...rows.flatMap((row, place) => {
-      const [first = '', ...more] = wrap(mends[place]!, PAGE_WIDTH - left);
-      const above = row[0] === '' ? wrap(forecasts[place]!.name, PAGE_WIDTH) : [];
-      return [...above, `${line(row)}${first}`.trimEnd(), ...more.map((text) => ' '.repeat(left) + text)];
+    paint.dim(`${formatRow(titles)}${hasFixes ? 'to set' : ''}`.trimEnd()),
+    ...rows.flatMap((row, index) => {
+      const [first = '', ...more] = wrap(fixes[index]!, PAGE_WIDTH - tableWidth);
+      const nameLines = row[0] === '' ? wrap(forecasts[index]!.name, PAGE_WIDTH) : [];
+      return [
+        ...nameLines,
+        `${formatRow(row)}${first}`.trimEnd(),
+        ...more.map((text) => ' '.repeat(tableWidth) + text),
+      ];
     }),
-    ...(folded.length === 0 ? [] : wrap(foldedText(folded), PAGE_WIDTH)),
-    ...wrap(legendText(hasLost, isMended, writesPerSecond), PAGE_WIDTH).map(paint.dim),
+    ...(collapsed.length === 0 ? [] : wrap(collapsedText(collapsed), PAGE_WIDTH)),
+    ...wrap(legendText(hasLost, hasFixes, writesPerSecond), PAGE_WIDTH).map(paint.dim),
   ];
 }

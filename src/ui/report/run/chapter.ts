@@ -1,4 +1,4 @@
-/** What one run tells of one master, where several are tested in turn. */
+/** Extracts the part of a run that concerns one master, when several masters are tested in turn. */
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
@@ -8,28 +8,31 @@ export interface Chapter {
   readonly deployment: Deployment | undefined;
 }
 
-/** The names of a group: as its Sentinels call it, and its servers. */
-function namesOf({ name, servers }: MasterVerdict): readonly string[] {
+/** The names that identify a master's group: its name in Sentinel, and the names of its servers. */
+function groupNames({ name, servers }: MasterVerdict): readonly string[] {
   return [name, ...servers];
 }
 
-/** All that names the group, and from its time what names none, as votes do. */
+/**
+ * Keeps everything that names the master's group. Entries that name no group, such as votes, are kept if they
+ * occur during this master's test.
+ */
 export function chapterOf(
   document: RunDocument,
   deployment: Deployment | undefined,
   test: MasterVerdict,
   tests: readonly MasterVerdict[],
 ): Chapter {
-  const own = new Set(namesOf(test));
-  const others = new Set(tests.filter((each) => each !== test).flatMap(namesOf));
-  const isTold = (t: number, words: readonly string[]): boolean =>
-    words.some((word) => own.has(word)) ||
-    (t >= test.crashAt && t < test.endAt && !words.some((word) => others.has(word)));
+  const own = new Set(groupNames(test));
+  const others = new Set(tests.filter((each) => each !== test).flatMap(groupNames));
+  const isRelevant = (t: number, tokens: readonly string[]): boolean =>
+    tokens.some((token) => own.has(token)) ||
+    (t >= test.crashAt && t < test.endAt && !tokens.some((token) => others.has(token)));
   return {
     document: {
       ...document,
-      events: document.events.filter(({ t, node, message }) => isTold(t, [node, ...message.split(' ')])),
-      actions: document.actions.filter(({ t, args }) => isTold(t, args.flat().map(String))),
+      events: document.events.filter(({ t, node, message }) => isRelevant(t, [node, ...message.split(' ')])),
+      actions: document.actions.filter(({ t, args }) => isRelevant(t, args.flat().map(String))),
       failovers: document.failovers.filter(({ master }) => master === test.name),
       clients: document.clients.filter(({ name }) => name === test.client),
     },

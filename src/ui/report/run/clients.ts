@@ -1,4 +1,4 @@
-/** What the clients of a run saw. */
+/** The section of a run report that shows what each client saw. */
 import { lookUp } from '../../../../models/lookUp.ts';
 import type { RunClient, RunReceived } from '../../../domain/document/runDocument.ts';
 import { lossWords } from '../../../domain/document/words.ts';
@@ -6,9 +6,9 @@ import { between, count, span, thousands } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { labelled, PAGE_WIDTH, wrapPieces } from '../../../util/text/wrap.ts';
 
-const MOST_GAPS = 3;
+const MAX_GAPS = 3;
 
-/** `waits`: what each client waited for, where that is known. */
+/** `waits` gives, by client name, what the client was waiting for during its outages, where known. */
 export function clientsText(
   clients: readonly RunClient[],
   waits: ReadonlyMap<string, readonly string[]>,
@@ -21,8 +21,13 @@ export function clientsText(
 function clientText(client: RunClient, waits: readonly string[], labelWidth: number, paint: Paint): string[] {
   const refusals = refusalPieces(client);
   const width = PAGE_WIDTH - labelWidth;
-  const about = [writerPieces(client), receiverPieces(client), poolPieces(client), waits.slice(0, MOST_GAPS)];
-  const lines = about.flatMap((pieces) => (pieces.length === 0 ? [] : wrapPieces(pieces, width)));
+  const details = [
+    writerPieces(client),
+    receiverPieces(client),
+    poolPieces(client),
+    waits.slice(0, MAX_GAPS),
+  ];
+  const lines = details.flatMap((pieces) => (pieces.length === 0 ? [] : wrapPieces(pieces, width)));
   if (refusals.length > 0) lines.push(...wrapPieces([`failed: ${refusals[0]}`, ...refusals.slice(1)], width));
   const reasons = Object.entries(client.lost?.reasons ?? {});
   if (reasons.length > 0) {
@@ -34,7 +39,7 @@ function clientText(client: RunClient, waits: readonly string[], labelWidth: num
     );
   }
   const lost = (client.lost?.count ?? 0) > 0;
-  // A name that is too long for the margin has a line of its own.
+  // A name that is too long for the label column gets its own line.
   const isLong = client.name.length >= labelWidth;
   const text = labelled(isLong ? '' : client.name, lines, labelWidth);
   return [...(isLong ? [client.name] : []), ...text].map((line) =>
@@ -42,13 +47,13 @@ function clientText(client: RunClient, waits: readonly string[], labelWidth: num
   );
 }
 
-/** Why writes were lost, with the rule. */
+/** Describes why writes were lost, with the rule id. */
 export function becauseText(reason: string): string {
   const { because, rule } = lossWords(reason);
   return rule === null ? because : `${because} (${rule})`;
 }
 
-/** A client that writes without success has a gap at least. */
+/** True if the client never tried to write. A client whose writes all fail has at least one gap. */
 function writesNothing({ acked, gaps }: RunClient): boolean {
   return acked === 0 && gaps.length === 0;
 }
@@ -56,17 +61,17 @@ function writesNothing({ acked, gaps }: RunClient): boolean {
 function writerPieces(client: RunClient): string[] {
   const { acked, gaps, sends = 'write' } = client;
   if (writesNothing(client)) return client.received === undefined ? readerPieces(client) : [];
-  // Nobody keeps a message, so none can be lost.
+  // Pub/sub messages are not stored, so they cannot count as lost.
   const lost = sends === 'message' ? [] : [lostPiece(client)];
   return [`${count(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];
 }
 
-/** Of a recording that does not tell of reads. */
+/** For a read-only client in a recording that has no data about its reads. */
 function readerPieces({ refused }: RunClient): string[] {
   return ['reads only', ...(Object.keys(refused).length === 0 ? ['none refused'] : [])];
 }
 
-const CAME: Readonly<Record<RunReceived['wanted'], string>> = {
+const RECEIVED_VERBS: Readonly<Record<RunReceived['wanted'], string>> = {
   read: 'answered',
   job: 'received',
   message: 'received',
@@ -76,7 +81,7 @@ function receiverPieces({ received }: RunClient): string[] {
   if (received === undefined) return [];
   const { wanted, gaps, missed, again } = received;
   return [
-    `${count(received.count, wanted)} ${CAME[wanted]}`,
+    `${count(received.count, wanted)} ${RECEIVED_VERBS[wanted]}`,
     ...gapPieces(gaps),
     ...(missed === 0 ? [] : [`${thousands(missed)} missed`]),
     ...(again === 0 ? [] : [`${thousands(again)} handed out twice`]),
@@ -86,14 +91,14 @@ function receiverPieces({ received }: RunClient): string[] {
 function poolPieces({ connections }: RunClient): string[] {
   if (connections === undefined) return [];
   const { count: all, hanging, wellAt } = connections;
-  const well = wellAt === null ? [] : [`the last that went on did so at ${span(wellAt)}`];
-  if (hanging > 0) return [`${hanging} of ${all} connections hang at the end`, ...well];
+  const recovery = wellAt === null ? [] : [`the last that went on did so at ${span(wellAt)}`];
+  if (hanging > 0) return [`${hanging} of ${all} connections hang at the end`, ...recovery];
   return [`all ${all} connections are well${wellAt === null ? '' : ` from ${span(wellAt)} on`}`];
 }
 
 function gapPieces(gaps: RunClient['gaps']): string[] {
   if (gaps.length === 0) return ['no gap of over 0.3 s'];
-  const shown = gaps.slice(0, MOST_GAPS);
+  const shown = gaps.slice(0, MAX_GAPS);
   const pieces = shown.map(([from, to]) => `none for ${span(to - from)} (${between(from, to)})`);
   const rest = gaps.length - shown.length;
   if (rest > 0) pieces.push(`${count(rest, 'more gap')} of over 0.3 s`);

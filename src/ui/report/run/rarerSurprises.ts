@@ -1,4 +1,7 @@
-/** What a reader of a rarer kind of run would not have expected: each rule a sentence or null. */
+/**
+ * Run report notes for less common situations. Each exported function returns its note, or null if it does
+ * not apply.
+ */
 import { FIT_FOR_DOWN_AFTERS, TILT_PERIOD_MS } from '../../../../models/sentinel/periods.ts';
 import { eventsOf, monitored, names, type StoryContext } from '../../../analysis/explain/context.ts';
 import { endsProcess } from '../../../domain/document/actions/actions.ts';
@@ -8,16 +11,16 @@ import { ringOf } from '../../../domain/metrics/ring.ts';
 import { splitView } from '../../../domain/metrics/splitView.ts';
 import { count, list, roughly, setting, span } from '../../../util/text/numbers.ts';
 
-/** Whether its quick return alone kept the Sentinels from replacing the master. */
+/** True if the master's quick restart was the only reason why the Sentinels did not fail over. */
 function wasBackTooSoon(context: StoryContext): boolean {
   const { deployment, document } = context;
   if (deployment === undefined || eventsOf(context, '+sdown').length > 0) return false;
-  const isObeyed = deployment.redis.some(
+  const hasPromotableReplica = deployment.redis.some(
     ({ config }) =>
       config.replicaof !== null && config.replicaPriority > 0 && config.renamedCommands.length === 0,
   );
   return (
-    isObeyed &&
+    hasPromotableReplica &&
     document.final.some((view) => {
       if (!('configEpoch' in view) || view.replicas === 0) return false;
       const quorum = monitored(context, view.name)?.quorum ?? Infinity;
@@ -35,13 +38,13 @@ export function replicasWiped(context: StoryContext): string | null {
   const last = wiped.at(-1);
   if (last === undefined) return null;
   const replicas = list([...new Set(wiped.map(({ node }) => node))].sort());
-  const cure = wasBackTooSoon(context)
+  const fix = wasBackTooSoon(context)
     ? 'It must stay down for longer than down-after, or save what it acknowledges.'
     : 'It must save what it acknowledges.';
-  return `${replicas} had the ${count(lost, 'write')} that ${start.args[0]} had not saved, and threw them away ${span(last.t - start.t)} after its restart, to follow it (R-LOSS-7). ${cure}`;
+  return `${replicas} had the ${count(lost, 'write')} that ${start.args[0]} had not saved, and threw them away ${span(last.t - start.t)} after its restart, to follow it (R-LOSS-7). ${fix}`;
 }
 
-function downSince(context: StoryContext, node: string, before: number): RunAction | undefined {
+function findLastStop(context: StoryContext, node: string, before: number): RunAction | undefined {
   return context.document.actions.findLast(
     (action) => action.t <= before && endsProcess(action) && names(action, node),
   );
@@ -51,10 +54,10 @@ export function replicasAloneForTooLong(context: StoryContext): string | null {
   const attempt = context.document.failovers.find(({ outcome }) => outcome === 'no-good-replica');
   const downAfterMs = attempt === undefined ? undefined : monitored(context, attempt.master)?.downAfterMs;
   if (attempt === undefined || downAfterMs === undefined || ringOf(context.document) !== null) return null;
-  const fault = downSince(context, attempt.from, attempt.tryAt);
-  const aloneMs = attempt.tryAt - (fault?.t ?? attempt.tryAt);
-  if (aloneMs <= FIT_FOR_DOWN_AFTERS * downAfterMs) return null;
-  return `At the first attempt the replicas had been without ${attempt.from} for ${span(aloneMs)}; one is fit for about ${FIT_FOR_DOWN_AFTERS} × down-after = ${setting(FIT_FOR_DOWN_AFTERS * downAfterMs)} (S-SELECT-1). Waiting does not help: only SENTINEL SET down-after-milliseconds, REPLICAOF NO ONE by hand or ${attempt.from} itself does.`;
+  const fault = findLastStop(context, attempt.from, attempt.tryAt);
+  const disconnectedMs = attempt.tryAt - (fault?.t ?? attempt.tryAt);
+  if (disconnectedMs <= FIT_FOR_DOWN_AFTERS * downAfterMs) return null;
+  return `At the first attempt the replicas had been without ${attempt.from} for ${span(disconnectedMs)}; one is fit for about ${FIT_FOR_DOWN_AFTERS} × down-after = ${setting(FIT_FOR_DOWN_AFTERS * downAfterMs)} (S-SELECT-1). Waiting does not help: only SENTINEL SET down-after-milliseconds, REPLICAOF NO ONE by hand or ${attempt.from} itself does.`;
 }
 
 export function viewsSplit({ document }: StoryContext): string | null {
@@ -64,24 +67,24 @@ export function viewsSplit({ document }: StoryContext): string | null {
     ({ master, sentinels }) =>
       `${list(sentinels)} ${sentinels.length === 1 ? 'names' : 'name'} ${master ?? 'nobody'}`,
   );
-  // Every failover has an epoch: here none has happened.
+  // Every failover raises the configuration epoch, so 0 means that none has happened.
   if (split.configEpoch === 0)
     return `At the end ${sides.join(', ')}: their monitor lines have different servers under one name, and they never agree by themselves. Write the same address into all of them.`;
   return `At the end ${sides.join(', ')}, under one configuration epoch, ${split.configEpoch}. Only a greater epoch is followed (S-HELLO-10), so they never agree by themselves: SENTINEL FAILOVER at one that is right makes one, while no attempt is under way.`;
 }
 
 export function ringOfReplicas({ document }: StoryContext): string | null {
-  const ring = ringOf(document);
-  if (ring === null) return null;
-  const [first, second = first] = ring;
-  const follow =
-    ring.length === 1
+  const cycle = ringOf(document);
+  if (cycle === null) return null;
+  const [first, second = first] = cycle;
+  const cycleText =
+    cycle.length === 1
       ? `${first} follows itself`
-      : list(ring.map((name, place) => `${name} follows ${ring[(place + 1) % ring.length]}`));
-  return `At the end ${follow}: each is asked for data that it waits for itself, and refuses (R-RSM-5). Sentinel promotes none of them, as their links have been down for too long (S-SELECT-2): REPLICAOF NO ONE at the one with the best data ends it; ${first} has ${keysOf(document, first!)}${second === first ? '' : `, ${second} ${keysOf(document, second!)}`}.`;
+      : list(cycle.map((name, index) => `${name} follows ${cycle[(index + 1) % cycle.length]}`));
+  return `At the end ${cycleText}: each is asked for data that it waits for itself, and refuses (R-RSM-5). Sentinel promotes none of them, as their links have been down for too long (S-SELECT-2): REPLICAOF NO ONE at the one with the best data ends it; ${first} has ${keyCountText(document, first!)}${second === first ? '' : `, ${second} ${keyCountText(document, second!)}`}.`;
 }
 
-function keysOf({ final }: RunDocument, node: string): string {
+function keyCountText({ final }: RunDocument, node: string): string {
   const view = final.find((each) => each.node === node);
   return view !== undefined && 'keys' in view ? count(view.keys, 'key') : 'no keys that are known';
 }
@@ -91,11 +94,11 @@ export function retryWaits(context: StoryContext): string | null {
   const first = failovers.find(({ abortedAt }) => abortedAt !== null);
   const next = failovers.find(({ tryAt, promotedAt }) => promotedAt !== null && tryAt > (first?.tryAt ?? 0));
   if (next === undefined || next.odownAt === null) return null;
-  const given = failovers.findLast(({ abortedAt, tryAt }) => abortedAt !== null && tryAt < next.tryAt);
-  if (given?.abortedAt == null) return null;
-  const timeoutMs = monitored(context, given.master)?.failoverTimeoutMs;
-  if (timeoutMs === undefined || next.tryAt - given.tryAt < 2 * timeoutMs) return null;
-  return `The attempt of ${roughly(given.tryAt)} was given up at ${roughly(given.abortedAt)}, the next began at ${roughly(next.tryAt)}: Sentinels wait 2 × failover-timeout (${setting(timeoutMs)}) and up to a second more between attempts (S-START-2).`;
+  const aborted = failovers.findLast(({ abortedAt, tryAt }) => abortedAt !== null && tryAt < next.tryAt);
+  if (aborted?.abortedAt == null) return null;
+  const timeoutMs = monitored(context, aborted.master)?.failoverTimeoutMs;
+  if (timeoutMs === undefined || next.tryAt - aborted.tryAt < 2 * timeoutMs) return null;
+  return `The attempt of ${roughly(aborted.tryAt)} was given up at ${roughly(aborted.abortedAt)}, the next began at ${roughly(next.tryAt)}: Sentinels wait 2 × failover-timeout (${setting(timeoutMs)}) and up to a second more between attempts (S-START-2).`;
 }
 
 export function secondIsNotBlocked(context: StoryContext): string | null {
@@ -109,14 +112,14 @@ export function secondIsNotBlocked(context: StoryContext): string | null {
 
 export function leaderDied(context: StoryContext): string | null {
   const crash = eventsOf(context, 'simulated-crash')[0];
-  const left = context.document.failovers.find(
+  const abandoned = context.document.failovers.find(
     ({ leader, promotedAt, switchAt }) => leader === crash?.node && promotedAt !== null && switchAt === null,
   );
   const next = context.document.failovers.find(
     ({ tryAt, switchAt }) => switchAt !== null && tryAt > (crash?.t ?? 0),
   );
-  if (crash === undefined || left === undefined || next === undefined) return null;
-  return `${crash.node} died between the promotion of ${left.to} and its first hello: for ${span(next.tryAt - crash.t)} ${left.to} was a master that nobody named, as the others wait 2 × failover-timeout after their vote (S-VOTE-4, S-FSM-9).`;
+  if (crash === undefined || abandoned === undefined || next === undefined) return null;
+  return `${crash.node} died between the promotion of ${abandoned.to} and its first hello: for ${span(next.tryAt - crash.t)} ${abandoned.to} was a master that nobody named, as the others wait 2 × failover-timeout after their vote (S-VOTE-4, S-FSM-9).`;
 }
 
 export function clockStopsSentinel(context: StoryContext): string | null {
@@ -129,18 +132,20 @@ export function clockStopsSentinel(context: StoryContext): string | null {
   return `No Sentinel may call anybody down for 30 s after ${why} at ${roughly(tilt.t)} (TILT): ${failover.from} was held for down at ${roughly(failover.sdownAt)} and not before (S-TILT-3).`;
 }
 
-function unpromoted(failover: RunFailover): boolean {
+function isPromotionTimeout(failover: RunFailover): boolean {
   return failover.outcome === 'replica-timeout' && failover.to !== null;
 }
 
 export function obeysLate(context: StoryContext): string | null {
-  const given = context.document.failovers.find(unpromoted);
-  if (given?.abortedAt == null) return null;
-  const { abortedAt } = given;
-  const turns = eventsOf(context, 'role-changed').filter(({ node, t }) => node === given.to && t > abortedAt);
-  const [master, replica] = turns;
+  const aborted = context.document.failovers.find(isPromotionTimeout);
+  if (aborted?.abortedAt == null) return null;
+  const { abortedAt } = aborted;
+  const roleChanges = eventsOf(context, 'role-changed').filter(
+    ({ node, t }) => node === aborted.to && t > abortedAt,
+  );
+  const [master, replica] = roleChanges;
   if (master?.message !== 'master' || replica === undefined) return null;
-  return `${given.to} was chosen while it hung, and obeyed when it woke up, ${span(master.t - abortedAt)} after the failover had been given up: a second master for ${span(replica.t - master.t)} (S-FSM-6, S-ROLE-5).`;
+  return `${aborted.to} was chosen while it hung, and obeyed when it woke up, ${span(master.t - abortedAt)} after the failover had been given up: a second master for ${span(replica.t - master.t)} (S-FSM-6, S-ROLE-5).`;
 }
 
 export function changedBehindSentinelsBack(context: StoryContext): string | null {
@@ -148,14 +153,14 @@ export function changedBehindSentinelsBack(context: StoryContext): string | null
     ({ do: verb, args }) => verb === 'command' && args[1] === 'FAILOVER',
   );
   const node = command?.args[0];
-  const turn = eventsOf(context, 'role-changed').find(
+  const demotion = eventsOf(context, 'role-changed').find(
     (event) => event.node === node && event.t > (command?.t ?? 0) && event.message.startsWith('replica'),
   );
-  const noticed = eventsOf(context, '+sdown').find(
-    ({ message, t }) => t > (turn?.t ?? 0) && parseInstance(message).host === node,
+  const sdown = eventsOf(context, '+sdown').find(
+    ({ message, t }) => t > (demotion?.t ?? 0) && parseInstance(message).host === node,
   );
-  if (turn === undefined || noticed === undefined) return null;
-  return `${node} became a replica at ${roughly(turn.t)} and no Sentinel was told: a master that calls itself a replica counts as down only after down-after and 20 s more, at ${roughly(noticed.t)} (S-SDOWN-5, R-FO-3). SENTINEL FAILOVER tells everybody.`;
+  if (demotion === undefined || sdown === undefined) return null;
+  return `${node} became a replica at ${roughly(demotion.t)} and no Sentinel was told: a master that calls itself a replica counts as down only after down-after and 20 s more, at ${roughly(sdown.t)} (S-SDOWN-5, R-FO-3). SENTINEL FAILOVER tells everybody.`;
 }
 
 export function notTheMostData(context: StoryContext): string | null {

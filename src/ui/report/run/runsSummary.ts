@@ -1,4 +1,4 @@
-/** What many runs of one scenario say together: distributions, outcomes, the worst seeds. */
+/** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
 import type { LostWrites, RunClient, RunDocument } from '../../../domain/document/runDocument.ts';
@@ -11,14 +11,14 @@ import { createPaint, type Paint } from '../../../util/text/paint.ts';
 import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
 import { becauseText } from './clients.ts';
 
-/** What is kept of one run. */
+/** The results kept from one run. */
 export interface RunSummary {
   readonly seed: number;
   readonly outcome: FailoverOutcome | 'none';
   readonly figures: Figures;
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
-  /** Expectations and steps that did not hold. */
+  /** Texts of the expectations and test steps that failed. */
   readonly failed: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export function summaryOf(document: RunDocument, tests: readonly MasterVerdict[]
   };
 }
 
-/** The texts of the expectations and steps that do not hold; an undecided step is no failure. */
+/** Texts of the failed expectations and test steps. An undecided step does not count as failed. */
 export function failuresOf(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
   return [
     ...document.expectations
@@ -51,9 +51,9 @@ export function failuresOf(document: RunDocument, tests: readonly MasterVerdict[
 
 export interface SummaryContext {
   readonly scenario: string;
-  /** What comes first: of each master that nobody ever replaces, why. */
+  /** Headline paragraphs: for each master that can never be failed over, the reason. */
   readonly answers: readonly string[];
-  /** The command that runs one seed of these again. */
+  /** Returns the command that reproduces the run with this seed. */
   readonly replay: (seed: number) => string;
   readonly speed: string;
 }
@@ -61,10 +61,10 @@ export interface SummaryContext {
 const LABEL_WIDTH = 16;
 const FIGURE_WIDTH = 10;
 
-const SHOWN: readonly FigureName[] = ['downtime', 'switch', 'lost', 'twoMasters'];
-const SHOW = { ms: span, count: thousands };
+const SHOWN_METRICS: readonly FigureName[] = ['downtime', 'switch', 'lost', 'twoMasters'];
+const FORMAT_BY_UNIT = { ms: span, count: thousands };
 
-/** The summary, without a line break at its end. */
+/** The summary text, without a trailing newline. */
 export function summaryText(
   runs: readonly RunSummary[],
   context: SummaryContext,
@@ -97,7 +97,7 @@ export function summaryText(
       ),
     ],
     failureLines(runs, context, paint),
-    closingLines(runs, context, paint),
+    footerLines(runs, context, paint),
   ];
   return sections
     .filter((lines) => lines.length > 0)
@@ -105,16 +105,16 @@ export function summaryText(
     .join('\n\n');
 }
 
-interface Spread {
+interface Distribution {
   readonly name: FigureName;
-  /** Of each run that has the figure, the worst last. */
+  /** The metric's value in each run that has one, worst last. */
   readonly known: readonly { readonly seed: number; readonly value: number }[];
-  /** Null: all are the same. */
+  /** Null if all runs have the same value. */
   readonly worstSeed: number | null;
 }
 
-function spreadsOf(runs: readonly RunSummary[]): Spread[] {
-  return SHOWN.flatMap((name) => {
+function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
+  return SHOWN_METRICS.flatMap((name) => {
     const known = runs.flatMap(({ seed, figures }) => {
       const value = figures[name];
       return value === null ? [] : [{ seed, value }];
@@ -128,34 +128,37 @@ function spreadsOf(runs: readonly RunSummary[]): Spread[] {
 
 function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] {
   const head = ['min', 'median', 'p95', 'max'].map((word) => word.padStart(FIGURE_WIDTH)).join('');
-  const lines = spreadsOf(runs).map(({ name, known, worstSeed }) => {
+  const lines = distributionsOf(runs).map(({ name, known, worstSeed }) => {
     const { label, unit } = FIGURES[name];
     const cells = [0, 50, 95, 100].map((percent) =>
-      SHOW[unit](quantile(known, percent)!.value).padStart(FIGURE_WIDTH),
+      FORMAT_BY_UNIT[unit](quantile(known, percent)!.value).padStart(FIGURE_WIDTH),
     );
     return `${label.padEnd(LABEL_WIDTH)}${cells.join('')}${worstSeed === null ? '' : `   ${worstSeed}`}`;
   });
   return lines.length === 0 ? [] : [paint.dim(`${' '.repeat(LABEL_WIDTH)}${head}   worst seed`), ...lines];
 }
 
-/** Every seed that the summary names, and what for. */
+/** Every seed that the summary mentions, with the reason it is mentioned. */
 export function namedSeeds(runs: readonly RunSummary[]): Map<number, string> {
-  const named = new Map<number, string>();
-  const name = (seed: number, what: string) => {
-    if (!named.has(seed)) named.set(seed, what);
+  const reasons = new Map<number, string>();
+  const addSeed = (seed: number, reason: string) => {
+    if (!reasons.has(seed)) reasons.set(seed, reason);
   };
   for (const [text, seeds] of failedSeeds(runs))
-    for (const seed of seeds.slice(0, MOST_SEEDS)) name(seed, `${text} does not hold`);
-  for (const spread of spreadsOf(runs)) {
-    const { label, unit } = FIGURES[spread.name];
-    if (spread.worstSeed !== null)
-      name(spread.worstSeed, `${label} ${SHOW[unit](spread.known.at(-1)!.value)}, the worst`);
+    for (const seed of seeds.slice(0, MAX_SEEDS)) addSeed(seed, `${text} does not hold`);
+  for (const distribution of distributionsOf(runs)) {
+    const { label, unit } = FIGURES[distribution.name];
+    if (distribution.worstSeed !== null)
+      addSeed(
+        distribution.worstSeed,
+        `${label} ${FORMAT_BY_UNIT[unit](distribution.known.at(-1)!.value)}, the worst`,
+      );
   }
-  name(worstOf(runs).seed, 'the worst run');
-  return named;
+  addSeed(worstRunOf(runs).seed, 'the worst run');
+  return reasons;
 }
 
-/** The sums of counts by name, the greatest first. */
+/** Sums the counts by name and lists them, largest first. */
 function tallyLines(
   label: string,
   counts: readonly Readonly<Record<string, number>>[],
@@ -171,24 +174,24 @@ function outcomeText(outcome: string): string {
   return lookUp(FAILOVER_OUTCOMES, outcome)?.brief ?? 'without a failover';
 }
 
-const MOST_SEEDS = 8;
+const MAX_SEEDS = 8;
 
-/** What did not hold → the runs. */
+/** Maps each failed expectation or step to the seeds of the runs in which it failed. */
 function failedSeeds(runs: readonly RunSummary[]): Map<string, number[]> {
-  const seedsOf = new Map<string, number[]>();
+  const seedsByCheck = new Map<string, number[]>();
   for (const run of runs) {
     for (const text of run.failed) {
-      const seeds = seedsOf.get(text);
-      if (seeds === undefined) seedsOf.set(text, [run.seed]);
+      const seeds = seedsByCheck.get(text);
+      if (seeds === undefined) seedsByCheck.set(text, [run.seed]);
       else seeds.push(run.seed);
     }
   }
-  return seedsOf;
+  return seedsByCheck;
 }
 
 function failureLines(runs: readonly RunSummary[], context: SummaryContext, paint: Paint): string[] {
   return [...failedSeeds(runs)].flatMap(([text, seeds]) => {
-    const shown = seeds.slice(0, MOST_SEEDS).join(', ') + (seeds.length > MOST_SEEDS ? ', …' : '');
+    const shown = seeds.slice(0, MAX_SEEDS).join(', ') + (seeds.length > MAX_SEEDS ? ', …' : '');
     return [
       `${paint.red('✗')} ${text}   in ${count(seeds.length, 'run')} of ${thousands(runs.length)}: seed ${shown}`,
       `  ${context.replay(seeds[0]!)}`,
@@ -196,11 +199,15 @@ function failureLines(runs: readonly RunSummary[], context: SummaryContext, pain
   });
 }
 
-const worstOf = (runs: readonly RunSummary[]) =>
+const worstRunOf = (runs: readonly RunSummary[]) =>
   runs.reduce((a, b) => ((b.figures.downtime ?? 0) > (a.figures.downtime ?? 0) ? b : a));
 
-function closingLines(runs: readonly RunSummary[], context: SummaryContext, paint: Paint): string[] {
+function footerLines(runs: readonly RunSummary[], context: SummaryContext, paint: Paint): string[] {
   return [
-    ...labelled('the worst run', [context.replay(worstOf(runs).seed), paint.dim(context.speed)], LABEL_WIDTH),
+    ...labelled(
+      'the worst run',
+      [context.replay(worstRunOf(runs).seed), paint.dim(context.speed)],
+      LABEL_WIDTH,
+    ),
   ];
 }

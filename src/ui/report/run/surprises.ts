@@ -1,4 +1,7 @@
-/** What is worth knowing: what a reader of this run would not have expected, each rule a sentence or null. */
+/**
+ * Notes at the end of a run report that point out behaviour the reader may not expect. Each rule returns its
+ * note, or null if it does not apply.
+ */
 
 import {
   demotedAfter,
@@ -30,71 +33,73 @@ import {
   viewsSplit,
 } from './rarerSurprises.ts';
 
-type Surprise = (context: StoryContext) => string | null;
+type NoteRule = (context: StoryContext) => string | null;
 
-const MOST = 3;
+const MAX_NOTES = 3;
 
-/** At most three, the weightiest first. */
+/** The notes that apply to the run: at most three, most important first. */
 export function surprisesOf(context: StoryContext): string[] {
-  const found: string[] = [];
-  for (const surprise of SURPRISES) {
-    const sentence = surprise(context);
-    if (sentence !== null) found.push(sentence);
-    if (found.length === MOST) break;
+  const notes: string[] = [];
+  for (const rule of NOTE_RULES) {
+    const sentence = rule(context);
+    if (sentence !== null) notes.push(sentence);
+    if (notes.length === MAX_NOTES) break;
   }
-  return found;
+  return notes;
 }
 
-function completed(context: StoryContext): RunFailover | undefined {
+function findCompletedFailover(context: StoryContext): RunFailover | undefined {
   return context.document.failovers.find((failover) => failover.outcome === 'completed');
 }
 
-function lostTotal(clients: readonly RunClient[]): number {
+function totalLostWrites(clients: readonly RunClient[]): number {
   return clients.reduce((sum, client) => sum + (client.lost?.count ?? 0), 0);
 }
 
-function plannedFailoverLosesWrites(context: StoryContext): string | null {
-  const failover = completed(context);
-  const lost = lostTotal(context.document.clients);
+function plannedFailoverLossNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
+  const lost = totalLostWrites(context.document.clients);
   if (failover === undefined || failover.odownAt !== null || lost === 0) return null;
   return `A planned failover is not free: ${failover.from} went on acknowledging writes after ${failover.to} was promoted, and ${count(lost, 'write')} ${lost === 1 ? 'is' : 'are'} gone. Stop the writers first (R-LOSS-15).`;
 }
 
-function lostDespiteMinReplicas(context: StoryContext): string | null {
-  const failover = completed(context);
-  const lost = lostTotal(context.document.clients);
+function lossDespiteMinReplicasNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
+  const lost = totalLostWrites(context.document.clients);
   if (failover === undefined || failover.odownAt === null || lost === 0) return null;
   const config = redisNode(context, failover.from)?.config;
   if (config === undefined || config.minReplicasToWrite === 0) return null;
   return `${count(lost, 'acknowledged write')} ${lost === 1 ? 'was' : 'were'} lost although ${failover.from} has min-replicas-to-write ${config.minReplicasToWrite}: it looks at how old the replicas’ last word is (min-replicas-max-lag ${config.minReplicasMaxLagSec} s), not at whether a write has reached them (R-MINREP-5).`;
 }
 
-function cutMasterKeepsWriting(context: StoryContext): string | null {
-  const failover = completed(context);
+function isolatedMasterNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
   if (failover === undefined) return null;
-  const cut = context.document.actions.some((action) => cutsOff(action) && names(action, failover.from));
-  const losers = context.document.clients.filter((client) => (client.lost?.count ?? 0) > 0);
-  const lost = losers[0]?.lost;
-  if (!cut || !lost || lost.first === null || lost.last === null) return null;
+  const wasIsolated = context.document.actions.some(
+    (action) => cutsOff(action) && names(action, failover.from),
+  );
+  const clientsWithLoss = context.document.clients.filter((client) => (client.lost?.count ?? 0) > 0);
+  const lost = clientsWithLoss[0]?.lost;
+  if (!wasIsolated || !lost || lost.first === null || lost.last === null) return null;
   const died = context.document.actions.some((action) => endsProcess(action) && names(action, failover.from));
   return `${failover.from} was cut off${died ? ' before it died' : ', not dead'}: it acknowledged writes from ${between(lost.first, lost.last)} that nobody else ever got (R-LOSS-3).`;
 }
 
-function secondMaster(context: StoryContext): string | null {
+function splitBrainNote(context: StoryContext): string | null {
   for (const action of context.document.actions) {
     if (action.do !== 'start') continue;
     for (const node of action.args.flat()) {
       const name = String(node);
-      const demoted = demotedAfter(context, name, action.t);
-      if (lostMastership(context, name, action.t) === undefined || demoted === null) continue;
-      if ((promotedAfter(context, name, action.t) ?? Infinity) < demoted) continue;
-      if (demoted - action.t >= 1000) return secondMasterText(context, name, demoted - action.t);
+      const demotedAt = demotedAfter(context, name, action.t);
+      if (lostMastership(context, name, action.t) === undefined || demotedAt === null) continue;
+      if ((promotedAfter(context, name, action.t) ?? Infinity) < demotedAt) continue;
+      if (demotedAt - action.t >= 1000) return splitBrainText(context, name, demotedAt - action.t);
     }
   }
   return null;
 }
 
-function secondMasterText(context: StoryContext, node: string, ms: number): string {
+function splitBrainText(context: StoryContext, node: string, ms: number): string {
   const minimum = redisNode(context, node)?.config.minReplicasToWrite;
   const risk =
     minimum === undefined || minimum === 0
@@ -103,7 +108,7 @@ function secondMasterText(context: StoryContext, node: string, ms: number): stri
   return `${node} came back as a second master for ${span(ms)}, until a Sentinel demoted it (S-ROLE-5): ${risk}.`;
 }
 
-function restartTooQuick(context: StoryContext): string | null {
+function quickRestartNote(context: StoryContext): string | null {
   const { actions, clients, failovers } = context.document;
   if (failovers.length > 0) return null;
   const kill = actions.find(
@@ -113,7 +118,7 @@ function restartTooQuick(context: StoryContext): string | null {
   const start = actions.find(
     (action) => action.do === 'start' && action.t > kill.t && names(action, String(kill.args[0])),
   );
-  if (start === undefined || masterSeenDown(context) || masterLoading(context) !== null) return null;
+  if (start === undefined || wasMasterMarkedDown(context) || loadingMasterNote(context) !== null) return null;
   const gap = longestGap(gapsOfAll(clients));
   if (gap === null || gap[1] - gap[0] < start.t - kill.t + 1000) return null;
   const refused = clients.some((client) => client.refused.NOREPLICAS !== undefined);
@@ -123,21 +128,21 @@ function restartTooQuick(context: StoryContext): string | null {
   return `${kill.args[0]} was back after ${span(start.t - kill.t)}, before a Sentinel took it for down, yet no write was acknowledged for ${span(gap[1] - gap[0])}${why}.`;
 }
 
-function masterSeenDown(context: StoryContext): boolean {
+function wasMasterMarkedDown(context: StoryContext): boolean {
   return eventsOf(context, '+sdown').some((event) => parseInstance(event.message).type === 'master');
 }
 
-function minReplicasOnMasterAlone(context: StoryContext): string | null {
-  const failover = completed(context);
+function minReplicasOnlyOnMasterNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
   if (failover?.to == null) return null;
-  const old = redisNode(context, failover.from)?.config.minReplicasToWrite ?? 0;
-  const fresh = redisNode(context, failover.to)?.config.minReplicasToWrite ?? 0;
-  if (old === 0 || fresh > 0) return null;
+  const oldMinimum = redisNode(context, failover.from)?.config.minReplicasToWrite ?? 0;
+  const newMinimum = redisNode(context, failover.to)?.config.minReplicasToWrite ?? 0;
+  if (oldMinimum === 0 || newMinimum > 0) return null;
   return `After the failover nothing enforces min-replicas-to-write: ${failover.from} sets it, ${failover.to} does not (R-MINREP-9).`;
 }
 
-function replicaLossStopsWrites(context: StoryContext): string | null {
-  if (restartTooQuick(context) !== null) return null;
+function noReplicasNote(context: StoryContext): string | null {
+  if (quickRestartNote(context) !== null) return null;
   for (const client of context.document.clients) {
     const refused = client.refused.NOREPLICAS ?? 0;
     const when = client.refusedAt.NOREPLICAS;
@@ -147,7 +152,7 @@ function replicaLossStopsWrites(context: StoryContext): string | null {
   return null;
 }
 
-function masterLoading(context: StoryContext): string | null {
+function loadingMasterNote(context: StoryContext): string | null {
   const loading = eventsOf(context, 'loading').find(
     (event) => event.t >= 0 && context.cast.masters.has(event.node),
   );
@@ -155,13 +160,13 @@ function masterLoading(context: StoryContext): string | null {
   const loaded = eventsOf(context, 'loaded').find(
     (event) => event.node === loading.node && event.t >= loading.t,
   );
-  const lasted = (loaded?.t ?? context.document.durationMs) - loading.t;
-  if (lasted < 1000) return null;
-  return `${loading.node} loaded its data for ${span(lasted)} and was never failed over: -LOADING is a valid answer to PING, so a loading master counts as alive (S-PING-3).`;
+  const loadMs = (loaded?.t ?? context.document.durationMs) - loading.t;
+  if (loadMs < 1000) return null;
+  return `${loading.node} loaded its data for ${span(loadMs)} and was never failed over: -LOADING is a valid answer to PING, so a loading master counts as alive (S-PING-3).`;
 }
 
-function leaderSwitchesLast(context: StoryContext): string | null {
-  const failover = completed(context);
+function lateLeaderSwitchNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
   if (failover === undefined || failover.switchAt === null) return null;
   const first = eventsOf(context, '+switch-master').find((event) => {
     const payload = parseSwitch(event.message);
@@ -171,8 +176,8 @@ function leaderSwitchesLast(context: StoryContext): string | null {
   return `The leader ${failover.leader} announced +switch-master ${span(failover.switchAt - first.t)} after ${first.node}: whoever listens to one Sentinel alone may hear of the new master late (S-RECONF-6).`;
 }
 
-function detectionDominates(context: StoryContext): string | null {
-  const failover = completed(context);
+function slowDetectionNote(context: StoryContext): string | null {
+  const failover = findCompletedFailover(context);
   const sentinel = context.deployment?.sentinels[0]?.config.masters.find((m) => m.name === failover?.master);
   if (failover?.odownAt == null || sentinel === undefined || sentinel.downAfterMs < 10_000) return null;
   const { startAt, switchAt } = phasesOf(failover, context.document.events, context.document.actions);
@@ -180,15 +185,15 @@ function detectionDominates(context: StoryContext): string | null {
   return `Of the ${span(switchAt - startAt)} until clients can find ${failover.to}, most is down-after-milliseconds ${setting(sentinel.downAfterMs)}: nothing else in the configuration makes a failover faster.`;
 }
 
-const SURPRISES: readonly Surprise[] = [
+const NOTE_RULES: readonly NoteRule[] = [
   viewsSplit,
   ringOfReplicas,
-  plannedFailoverLosesWrites,
-  cutMasterKeepsWriting,
-  lostDespiteMinReplicas,
+  plannedFailoverLossNote,
+  isolatedMasterNote,
+  lossDespiteMinReplicasNote,
   replicasWiped,
-  restartTooQuick,
-  masterLoading,
+  quickRestartNote,
+  loadingMasterNote,
   replicasAloneForTooLong,
   leaderDied,
   retryWaits,
@@ -198,9 +203,9 @@ const SURPRISES: readonly Surprise[] = [
   changedBehindSentinelsBack,
   notTheMostData,
   errorsInsteadOfPong,
-  minReplicasOnMasterAlone,
-  replicaLossStopsWrites,
-  secondMaster,
-  detectionDominates,
-  leaderSwitchesLast,
+  minReplicasOnlyOnMasterNote,
+  noReplicasNote,
+  splitBrainNote,
+  slowDetectionNote,
+  lateLeaderSwitchNote,
 ];

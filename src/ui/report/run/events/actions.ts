@@ -1,4 +1,4 @@
-/** How the timeline's own actions are told: what the scenario did to whom. */
+/** Formats a scenario's actions as items of the report's timeline. */
 
 import {
   demotedAfter,
@@ -15,8 +15,8 @@ import type { Meaning } from '../../../../domain/scenario/meaning.ts';
 import { count, span } from '../../../../util/text/numbers.ts';
 import { type Item, item, type Tone } from './rows.ts';
 
-/** A reply of up to so many texts is shown whole. */
-const SHOWN_ITEMS = 3;
+/** Array replies with at most this many simple items are shown in full. */
+const MAX_REPLY_ITEMS = 3;
 
 const TONES: Readonly<Record<Meaning['effect'], Tone>> = {
   fault: 'bad',
@@ -25,18 +25,18 @@ const TONES: Readonly<Record<Meaning['effect'], Tone>> = {
   other: 'warn',
 };
 
-/** Appends what this action shows in the timeline. */
-export function tellAction(context: StoryContext, action: RunAction, into: Item[]): void {
+/** Appends the timeline items for an action, one per affected node. */
+export function tellAction(context: StoryContext, action: RunAction, items: Item[]): void {
   if (action.do === 'command') {
-    tellCommand(action, into);
+    appendCommandItem(action, items);
     return;
   }
   const nodes = action.args.flat().filter((arg): arg is string => context.cast.shortNames.has(String(arg)));
   const meaning = meaningOf(action);
-  const usual = happening(action, (name) => short(context, name));
+  const defaultText = happening(action, (name) => short(context, name));
   for (const node of nodes.length === 0 ? [''] : nodes) {
-    const text = action.do === 'start' ? startText(context, action, node, usual) : usual;
-    into.push(
+    const text = action.do === 'start' ? startText(context, action, node, defaultText) : defaultText;
+    items.push(
       item({
         at: action.t,
         node,
@@ -45,24 +45,24 @@ export function tellAction(context: StoryContext, action: RunAction, into: Item[
         life: meaning?.life ?? 'same',
         text,
         rank: 5,
-        key: `action:${usual}`,
-        windowMs: text === usual ? 5 : 0,
+        key: `action:${defaultText}`,
+        windowMs: text === defaultText ? 5 : 0,
       }),
     );
   }
 }
 
-function startText(context: StoryContext, action: RunAction, node: string, usual: string): string {
+function startText(context: StoryContext, action: RunAction, node: string, defaultText: string): string {
   const lost = lostMastership(context, node, action.t);
-  const demoted = demotedAfter(context, node, action.t);
-  if (lost === undefined || (demoted !== null && demoted - action.t < 1000)) return usual;
+  const demotedAt = demotedAfter(context, node, action.t);
+  if (lost === undefined || (demotedAt !== null && demotedAt - action.t < 1000)) return defaultText;
   if (redisNode(context, node)?.told === 'by-sentinels')
     return 'its script asks who is master, and follows it';
-  const promoted = promotedAfter(context, node, action.t);
-  if (promoted !== null && promoted < (demoted ?? Infinity)) {
-    return `back as a second master, promoted ${span(promoted - action.t)} later`;
+  const promotedAt = promotedAfter(context, node, action.t);
+  if (promotedAt !== null && promotedAt < (demotedAt ?? Infinity)) {
+    return `back as a second master, promoted ${span(promotedAt - action.t)} later`;
   }
-  return `back as a second master ${demoted === null ? 'to the end' : `for ${span(demoted - action.t)}`}${writesNote(context, node)}`;
+  return `back as a second master ${demotedAt === null ? 'to the end' : `for ${span(demotedAt - action.t)}`}${writesNote(context, node)}`;
 }
 
 function writesNote(context: StoryContext, node: string): string {
@@ -71,18 +71,18 @@ function writesNote(context: StoryContext, node: string): string {
   return config.minReplicasToWrite > 0 ? '; having no replicas, it refuses writes' : ' that accepts writes';
 }
 
-function tellCommand(action: RunAction, into: Item[]): void {
-  const [node, ...words] = action.args.map(String);
+function appendCommandItem(action: RunAction, items: Item[]): void {
+  const [node, ...args] = action.args.map(String);
   const reply = action.reply === undefined ? '' : ` → ${replyText(action.reply)}`;
-  into.push(
+  items.push(
     item({
       at: action.t,
       node: node ?? '',
       cell: 'command',
       tone: 'warn',
-      text: `${words.join(' ')}${reply}`,
+      text: `${args.join(' ')}${reply}`,
       rank: 5,
-      key: `command:${action.t}:${node}:${words.join(' ')}`,
+      key: `command:${action.t}:${node}:${args.join(' ')}`,
     }),
   );
 }
@@ -94,8 +94,9 @@ function replyText(reply: RespJson): string {
 }
 
 function itemsText(items: readonly RespJson[]): string {
-  const short = items.length <= SHOWN_ITEMS && items.every((each) => each !== null && !Array.isArray(each));
-  return short ? items.join(' ') : count(items.length, 'item');
+  const isShort =
+    items.length <= MAX_REPLY_ITEMS && items.every((each) => each !== null && !Array.isArray(each));
+  return isShort ? items.join(' ') : count(items.length, 'item');
 }
 
 function linesText(text: string): string {
@@ -103,7 +104,7 @@ function linesText(text: string): string {
   return lines.length === 1 ? lines[0]! : count(lines.length, 'line');
 }
 
-/** True when a `ready` only says that the `start` just told has worked. */
+/** True if a `ready` event only confirms a `start` action that the timeline already shows. */
 export function isStartTold(context: StoryContext, node: string, at: number): boolean {
   return context.document.actions.some(
     (action) =>
@@ -114,7 +115,9 @@ export function isStartTold(context: StoryContext, node: string, at: number): bo
   );
 }
 
-/** True when the link loss of a replica follows from a fault that the row above told. */
+/**
+ * True if a replica's lost link follows from a fault, start or role change that the timeline already shows.
+ */
 export function isExplainedLoss(context: StoryContext, at: number): boolean {
   const byFault = context.document.actions.some(
     (action) => (action.do === 'start' || endsProcess(action)) && at >= action.t - 1 && at - action.t < 500,

@@ -1,4 +1,4 @@
-/** How a Sentinel’s beliefs that somebody is down are told. */
+/** Timeline formatters for Sentinel's SDOWN, ODOWN and failover-delay events. */
 
 import {
   duringFailover,
@@ -17,39 +17,39 @@ import { quorumWords } from './teller.ts';
 
 export function sdown(context: StoryContext, event: RunEvent): Told {
   const { type, host, master } = parseInstance(event.message);
-  const first = isFirstReport(context, event, 10_000);
-  if (type !== 'master') return memberDown(context, type, host);
+  const isFirst = isFirstReport(context, event, 10_000);
+  if (type !== 'master') return formatNonMasterSdown(context, type, host);
   const downAfter = monitored(context, master)?.downAfterMs;
-  const [what, rule] = complaint(context, host, event.t);
+  const [reason, rule] = downReason(context, host, event.t);
   const limit = downAfter === undefined ? 'down-after' : `${setting(downAfter)} (down-after)`;
   return {
     cell: 'SDOWN',
     tone: 'bad',
     key: `sdown:${host}`,
     windowMs: 20,
-    text: first ? `${short(context, host)} ${what} for ${limit}` : '',
+    text: isFirst ? `${short(context, host)} ${reason} for ${limit}` : '',
     rule,
   };
 }
 
-/** What the master did for too long, with the rule. */
-function complaint(context: StoryContext, host: string, at: number): readonly [string, string] {
+/** Why the master was marked as down, and the id of the rule that applies. */
+function downReason(context: StoryContext, host: string, at: number): readonly [string, string] {
   const before = (name: string) => eventsOf(context, name).filter(({ node, t }) => node === host && t <= at);
   if (before('disk-error').length > 0) return ['without a valid answer', 'S-PING-4'];
   const isReplica = before('role-changed').at(-1)?.message.startsWith('replica') ?? false;
   return isReplica ? ['a replica', 'S-SDOWN-5'] : ['silent', 'S-SDOWN-2'];
 }
 
-function memberDown(context: StoryContext, type: string, host: string): Told {
-  const what = type === 'slave' ? 'a replica' : 'a peer';
-  // S-HOST-2: a record of a name that did not resolve has no address.
-  const who = host === '' ? `${what} whose name is gone` : `${short(context, host)}, ${what},`;
+function formatNonMasterSdown(context: StoryContext, type: string, host: string): Told {
+  const kind = type === 'slave' ? 'a replica' : 'a peer';
+  // S-HOST-2: an instance whose hostname did not resolve has no address.
+  const subject = host === '' ? `${kind} whose name is gone` : `${short(context, host)}, ${kind},`;
   return {
     cell: `${short(context, host)} down`.trim().slice(0, 7),
     tone: 'warn',
     key: `sdown:${type}:${host}`,
     windowMs: 2000,
-    text: `${who} is silent`,
+    text: `${subject} is silent`,
     rule: 'S-SDOWN-2',
   };
 }
@@ -67,12 +67,12 @@ export function sdownEnds(context: StoryContext, event: RunEvent): Told | null {
 
 export function odown(context: StoryContext, event: RunEvent): Told {
   const { master } = parseInstance(event.message);
-  const starts = near(context, '+try-failover', event.node, event.t, 5) !== undefined;
+  const startsFailover = near(context, '+try-failover', event.node, event.t, 5) !== undefined;
   const delayed = near(context, 'next-failover-delay', event.node, event.t, 5);
   return {
     cell: 'ODOWN',
     tone: 'bad',
-    key: starts ? `try:${event.node}:${master}` : `odown:${event.node}:${master}`,
+    key: startsFailover ? `try:${event.node}:${master}` : `odown:${event.node}:${master}`,
     windowMs: 20,
     text: delayed === undefined ? `${quorumWords(event.message)}: it is down` : delayedText(delayed),
     rule: delayed === undefined ? 'S-ODOWN-2' : 'S-START-2',
@@ -80,7 +80,10 @@ export function odown(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-/** Its own attempt, or its vote for another, was too short a time ago. */
+/**
+ * Text for a Sentinel that may not start a failover yet, because its last attempt or its vote for another
+ * Sentinel is too recent.
+ */
 function delayedText(delayed: RunEvent): string {
   const from = parseDelay(delayed.message);
   return from === null ? 'may not try itself yet' : `may try itself from ${roughly(from)}`;

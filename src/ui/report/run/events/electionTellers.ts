@@ -1,4 +1,4 @@
-/** How attempts, votes and the leader’s choice are told. */
+/** Timeline formatters for failover attempts, votes, replica selection and promotion. */
 import { majority } from '../../../../../models/sentinel/quorum.ts';
 import {
   attemptOf,
@@ -21,26 +21,27 @@ import { quorumWords } from './teller.ts';
 export function tryFailover(context: StoryContext, event: RunEvent): Told {
   const { master } = parseInstance(event.message);
   const attempt = attemptOf(context, event.node, master, event.t);
-  const down = near(context, '+odown', event.node, event.t, 5);
-  const who = context.cast.redis.length > 0 && mastersOf(context) > 1 ? ` for ${master}` : '';
+  const odown = near(context, '+odown', event.node, event.t, 5);
+  const forMaster =
+    context.cast.redis.length > 0 && countFailoverMasters(context) > 1 ? ` for ${master}` : '';
   const forced = attempt !== undefined && attempt.odownAt === null;
-  const asks = `asks for votes${who}`;
+  const requestText = `asks for votes${forMaster}`;
   return {
-    cell: forced ? 'FORCED' : down === undefined ? 'TRIES' : 'ODOWN',
+    cell: forced ? 'FORCED' : odown === undefined ? 'TRIES' : 'ODOWN',
     tone: 'bad',
     key: `try:${event.node}:${master}`,
     windowMs: 20,
     text: forced
-      ? `on demand${who}: needs no votes`
-      : down === undefined
-        ? asks
-        : `${quorumWords(down.message)}: ${asks}`,
+      ? `on demand${forMaster}: needs no votes`
+      : odown === undefined
+        ? requestText
+        : `${quorumWords(odown.message)}: ${requestText}`,
     rule: forced ? 'S-FORCE-1' : 'S-START-3',
     rank: 3,
   };
 }
 
-function mastersOf(context: StoryContext): number {
+function countFailoverMasters(context: StoryContext): number {
   return new Set(context.document.failovers.map((failover) => failover.master)).size;
 }
 
@@ -65,7 +66,9 @@ export function vote(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-/** The majority of the Sentinels of a master, and never fewer than the quorum (S-ELECT-2). */
+/**
+ * Votes needed to become leader: a majority of the master's Sentinels, and at least the quorum (S-ELECT-2).
+ */
 function votesNeeded(
   context: StoryContext,
   master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
@@ -90,12 +93,12 @@ export function abort(cell: string, text: string, rule: string): EventFormatter 
   return (context, event) => {
     const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
     const votes = attempt === undefined ? 0 : votesFor(context, event.node, attempt.epoch);
-    const counted = rule === 'S-FSM-3' ? `: ${votes} of ${votesNeeded(context, attempt?.master)}` : '';
+    const votesText = rule === 'S-FSM-3' ? `: ${votes} of ${votesNeeded(context, attempt?.master)}` : '';
     return {
       cell,
       tone: 'bad',
       key: `abort:${event.node}:${event.t}`,
-      text: text + counted,
+      text: text + votesText,
       rule,
     };
   };
@@ -125,11 +128,11 @@ export function promoted(context: StoryContext, event: RunEvent): Told {
   const change = eventsOf(context, 'role-changed').findLast(
     (other) => other.node === host && other.message === 'master' && other.t <= event.t,
   );
-  const waited = change === undefined ? '' : ` ${span(event.t - change.t)} later`;
+  const delayText = change === undefined ? '' : ` ${span(event.t - change.t)} later`;
   return {
     cell: 'sees it',
     key: `promoted:${event.t}:${event.node}`,
-    text: `INFO tells of it${waited}`,
+    text: `INFO tells of it${delayText}`,
     rule: 'S-ROLE-4',
   };
 }

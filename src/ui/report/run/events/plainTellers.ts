@@ -1,8 +1,8 @@
-/** Tellers for events that a fixed sentence tells. */
+/** Factories for timeline formatters that describe an event with a fixed sentence. */
 import type { Item } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
 
-/** Events that one cell and a fixed sentence tell. */
+/** Creates a formatter that shows a fixed cell and a fixed sentence. */
 export function plain(
   cell: string,
   tone: Item['tone'],
@@ -16,7 +16,7 @@ export function plain(
   };
 }
 
-/** Events whose message is worth quoting. */
+/** Creates a formatter that shows a fixed sentence followed by the event's message. */
 export function quoting(
   cell: string,
   tone: Item['tone'],

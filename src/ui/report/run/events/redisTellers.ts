@@ -1,4 +1,6 @@
-/** How a Redis node's events are told, when they tell something that no other line says. */
+/**
+ * Timeline formatters for the events of Redis servers. Events that repeat what another row shows are skipped.
+ */
 import type { EventName } from '../../../../../models/events.ts';
 import {
   attemptOf,
@@ -16,29 +18,33 @@ import { quoting } from './plainTellers.ts';
 import type { Told } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
 
-function roleChanged(context: StoryContext, event: RunEvent): Told | null {
+function formatRoleChange(context: StoryContext, event: RunEvent): Told | null {
   if (event.message === 'master') {
     return {
       cell: 'MASTER',
       tone: 'good',
       key: `master:${event.node}:${event.t}`,
-      ...promotion(context, event),
+      ...describePromotion(context, event),
     };
   }
-  const demoted = lostMastership(context, event.node, event.t) !== undefined || isRepaired(context, event);
+  const demoted =
+    lostMastership(context, event.node, event.t) !== undefined || wasFixedBySentinel(context, event);
   const master = event.message.slice('replica '.length);
   return {
     cell: demoted ? 'replica' : 'follows',
     tone: 'good',
-    key: demoted ? `demote:${event.node}` : spreadKey(context, event),
+    key: demoted ? `demote:${event.node}` : reconfigurationKey(context, event),
     windowMs: 100,
     text: `now a replica of ${short(context, master)}`,
     rank: 1,
   };
 }
 
-/** Who made the node a master: a Sentinel or an operator, or its own master handing over. */
-function promotion(context: StoryContext, event: RunEvent): { text: string; rule: string } {
+/**
+ * Describes what made the node a master: REPLICAOF NO ONE from a Sentinel or an operator, or a FAILOVER
+ * command on its master.
+ */
+function describePromotion(context: StoryContext, event: RunEvent): { text: string; rule: string } {
   const isHandedOver = context.document.actions.some(
     ({ do: verb, args, t }) => verb === 'command' && args[1] === 'FAILOVER' && Math.abs(event.t - t) < 10_000,
   );
@@ -47,22 +53,25 @@ function promotion(context: StoryContext, event: RunEvent): { text: string; rule
   return { text: isStart ? '' : 'obeys REPLICAOF NO ONE', rule: 'S-FSM-5' };
 }
 
-function isRepaired(context: StoryContext, event: RunEvent): boolean {
+function wasFixedBySentinel(context: StoryContext, event: RunEvent): boolean {
   return eventsOf(context, '+fix-slave-config').some(
-    (order) => Math.abs(order.t - event.t) <= 50 && parseInstance(order.message).host === event.node,
+    (command) => Math.abs(command.t - event.t) <= 50 && parseInstance(command.message).host === event.node,
   );
 }
 
-/** A replica that is told to follow belongs to the switch of the observers, which comes at the same time. */
-function spreadKey(context: StoryContext, event: RunEvent): string {
-  const order = eventsOf(context, '+slave-reconf-sent').find((sent) => Math.abs(sent.t - event.t) <= 100);
-  const master = order?.message.split(' ')[5];
-  const known =
-    order !== undefined && master !== undefined && attemptOf(context, order.node, master, event.t);
-  return known ? `spread:${master}` : `follows:${event.t}`;
+/**
+ * Row key for a reconfigured replica. It shares the row in which the other Sentinels switch, which happens at
+ * the same time.
+ */
+function reconfigurationKey(context: StoryContext, event: RunEvent): string {
+  const command = eventsOf(context, '+slave-reconf-sent').find((sent) => Math.abs(sent.t - event.t) <= 100);
+  const master = command?.message.split(' ')[5];
+  const attempt =
+    command !== undefined && master !== undefined && attemptOf(context, command.node, master, event.t);
+  return attempt ? `spread:${master}` : `follows:${event.t}`;
 }
 
-function ready(context: StoryContext, event: RunEvent): Told | null {
+function formatReady(context: StoryContext, event: RunEvent): Told | null {
   if (isStartTold(context, event.node, event.t)) return null;
   return {
     cell: 'ready',
@@ -74,7 +83,7 @@ function ready(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-function linkLost(context: StoryContext, event: RunEvent): Told | null {
+function formatLinkLost(context: StoryContext, event: RunEvent): Told | null {
   if (isExplainedLoss(context, event.t)) return null;
   return {
     cell: 'no link',
@@ -85,7 +94,7 @@ function linkLost(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-function partialResync(_context: StoryContext, event: RunEvent): Told | null {
+function formatPartialResync(_context: StoryContext, event: RunEvent): Told | null {
   return {
     cell: 'in sync',
     tone: 'good',
@@ -96,7 +105,7 @@ function partialResync(_context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-function fullResync(context: StoryContext, event: RunEvent): Told | null {
+function formatFullResync(context: StoryContext, event: RunEvent): Told | null {
   const refusal = eventsOf(context, 'partial-resync-refused').findLast(
     (other) => other.t <= event.t && event.t - other.t < 60_000,
   );
@@ -117,7 +126,7 @@ function refusalReason(message: string): string {
   return 'all data sent';
 }
 
-function writesRefused(context: StoryContext, event: RunEvent): Told {
+function formatWritesRefused(context: StoryContext, event: RunEvent): Told {
   const config = redisNode(context, event.node)?.config;
   const needed = config === undefined ? 'too few replicas' : `under ${config.minReplicasToWrite} good`;
   return {
@@ -131,12 +140,12 @@ function writesRefused(context: StoryContext, event: RunEvent): Told {
 }
 
 export const REDIS_TELLERS: Partial<Record<EventName, EventFormatter>> = {
-  'role-changed': roleChanged,
-  ready,
-  'replica-link-lost': linkLost,
-  'partial-resync': partialResync,
-  'full-resync-done': fullResync,
-  'writes-refused': writesRefused,
+  'role-changed': formatRoleChange,
+  ready: formatReady,
+  'replica-link-lost': formatLinkLost,
+  'partial-resync': formatPartialResync,
+  'full-resync-done': formatFullResync,
+  'writes-refused': formatWritesRefused,
   'writes-accepted': quoting('accepts', 'good', 'writes are accepted again'),
   'fatal-config': quoting('refuses', 'bad', 'refuses its configuration', 600_000, 'ends'),
   exited: quoting('exits', 'bad', 'the process has ended by itself', 100, 'ends'),

@@ -1,24 +1,29 @@
-/** Rows of the timeline: what happened at one moment, merged from what belongs together. */
+/**
+ * Items and rows of the report's timeline. Related items that occur at about the same time are merged into
+ * one row.
+ */
 
 export type Tone = 'bad' | 'warn' | 'good' | 'plain';
 
-/** One thing that one node did or suffered, ready to be merged into a row. */
+/** One event or action on one node, before it is merged into a row. */
 export interface Item {
-  /** In ms after time zero. */
+  /** Time in ms after time zero. */
   readonly at: number;
   readonly node: string;
-  /** What stands in the node's column, at most 7 characters. */
+  /** Text for the node's column, at most 7 characters. */
   readonly cell: string;
   readonly tone: Tone;
-  /** Items with the same key within `windowMs` of the row's first are one row. */
+  /** Items with the same key are merged if they occur within `windowMs` of the row's first item. */
   readonly key: string;
   readonly windowMs: number;
-  /** In plain words; the text of the highest rank speaks for the row. */
+  /** Description of the item. A row shows the text of its item with the highest `rank`. */
   readonly text: string;
-  /** The rule of the protocol reference behind it; empty when there is none. */
+  /** Id of the protocol rule behind the item. Empty if there is none. */
   readonly rule: string;
   readonly rank: number;
-  /** Whether the node's column goes blank or comes back. */
+  /**
+   * Effect on the node's column: `ends` blanks it because the process is down, and `begins` shows it again.
+   */
   readonly life: 'ends' | 'begins' | 'same';
 }
 
@@ -30,7 +35,7 @@ export interface Cell {
 
 export interface Row {
   readonly at: number;
-  /** The last item's moment. */
+  /** Time of the row's last item, in ms. */
   until: number;
   readonly key: string;
   readonly cells: Map<string, Cell>;
@@ -41,25 +46,25 @@ export interface Row {
 
 const DEFAULTS = { tone: 'plain', windowMs: 0, text: '', rule: '', rank: 0, life: 'same' } as const;
 
-/** What is told of an event; the event itself says when, and of whom. */
+/** What a formatter returns: an item without time and node, which are taken from the event. */
 export type Told = Pick<Item, 'cell' | 'key'> & Partial<Omit<Item, 'at' | 'node'>>;
 
-/** An item with the usual answers where none is given. */
-export function item(given: Pick<Item, 'at' | 'node'> & Told): Item {
-  return { ...DEFAULTS, ...given };
+/** Creates an item, with defaults for the omitted fields. */
+export function item(fields: Pick<Item, 'at' | 'node'> & Told): Item {
+  return { ...DEFAULTS, ...fields };
 }
 
-/** Merges items, which stand in order of time, into rows. */
+/** Merges items into rows. The items must be sorted by time. */
 export function mergeItems(items: readonly Item[]): Row[] {
   const rows: Row[] = [];
-  const open = new Map<string, Row>();
+  const latestRowByKey = new Map<string, Row>();
   for (const next of items) {
-    const row = open.get(next.key);
+    const row = latestRowByKey.get(next.key);
     if (row !== undefined && next.at - row.at <= next.windowMs) addToRow(row, next);
     else {
-      const fresh = startRow(next);
-      open.set(next.key, fresh);
-      rows.push(fresh);
+      const newRow = startRow(next);
+      latestRowByKey.set(next.key, newRow);
+      rows.push(newRow);
     }
   }
   return rows;
@@ -78,8 +83,8 @@ function startRow(first: Item): Row {
 }
 
 function addToRow(row: Row, next: Item): void {
-  const present = row.cells.get(next.node);
-  if (present === undefined || next.rank > row.rank) {
+  const existing = row.cells.get(next.node);
+  if (existing === undefined || next.rank > row.rank) {
     row.cells.set(next.node, { text: next.cell, tone: next.tone, life: next.life });
   }
   row.until = Math.max(row.until, next.at);

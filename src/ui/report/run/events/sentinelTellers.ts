@@ -1,4 +1,6 @@
-/** How each of a Sentinel's events is told: one short cell, and plain words with numbers and the rule. */
+/**
+ * Maps each Sentinel event to its timeline formatter, which gives a short cell, a description and a rule id.
+ */
 import type { EventName } from '../../../../../models/events.ts';
 import { isTiltAgain } from '../../../../domain/document/states.ts';
 import { failoverDelayed, odown, odownEnds, sdown, sdownEnds } from './downTellers.ts';
@@ -7,7 +9,7 @@ import { plain, quoting } from './plainTellers.ts';
 import { converts, displaced, learned, reboot, repairs, switched } from './switchTellers.ts';
 import type { EventFormatter } from './teller.ts';
 
-const TILT = plain(
+const formatTilt = plain(
   'TILT',
   'warn',
   'its clock jumped, or it stood still: it only watches for 30 s',
@@ -42,7 +44,8 @@ export const SENTINEL_TELLERS: Partial<Record<EventName, EventFormatter>> = {
     'ends the failover with replicas left over',
     'S-RECONF-6',
   ),
-  '+tilt': (context, event) => (isTiltAgain(context.document.events, event) ? null : TILT(context, event)),
+  '+tilt': (context, event) =>
+    isTiltAgain(context.document.events, event) ? null : formatTilt(context, event),
   '-tilt': plain('-TILT', 'good', 'acts again', '', 300),
   '+monitor': plain('watches', 'plain', 'watches the master'),
   '-monitor': plain('removed', 'warn', 'no longer watches the master'),

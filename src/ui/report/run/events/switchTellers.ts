@@ -1,4 +1,7 @@
-/** How Sentinels learn of masters, replicas and peers, and put roles right. */
+/**
+ * Timeline formatters for the events in which a Sentinel switches masters, discovers replicas or peers, or
+ * corrects a role.
+ */
 
 import { eventsOf, near, type StoryContext, short } from '../../../../analysis/explain/context.ts';
 import { parseInstance, parseSwitch } from '../../../../domain/document/payload.ts';
@@ -12,7 +15,7 @@ export function switched(context: StoryContext, event: RunEvent): Told {
     (failover) =>
       failover.leader === event.node && failover.switchAt === event.t && failover.master === master,
   );
-  const others = eventsOf(context, '+switch-master').some(
+  const hasOtherSwitched = eventsOf(context, '+switch-master').some(
     (other) => other.node !== event.node && other.t < event.t && parseSwitch(other.message).to === to,
   );
   const name = short(context, to);
@@ -22,7 +25,7 @@ export function switched(context: StoryContext, event: RunEvent): Told {
     key: attempt === undefined ? `spread:${master}` : `leader-switch:${event.node}:${event.t}`,
     windowMs: 100,
     text:
-      attempt !== undefined && others
+      attempt !== undefined && hasOtherSwitched
         ? 'last, as it waits for replicas'
         : `clients that ask now find ${name}`,
     rule: attempt === undefined ? 'S-HELLO-10' : 'S-SWITCH-2',
@@ -68,31 +71,34 @@ export function reboot(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-/** Sentinels that announce one address take each other's place whenever they say hello. */
-function isOverAndOver(context: StoryContext, { event, node }: RunEvent): boolean {
-  const former = eventsOf(context, event).filter((other) => other.node === node);
-  return former.length > new Set(former.map(({ message }) => parseInstance(message).name)).size;
+/**
+ * True if this event repeats for the same peer. Sentinels that announce the same address replace each other
+ * with every hello message.
+ */
+function isRepeatedReplacement(context: StoryContext, { event, node }: RunEvent): boolean {
+  const occurrences = eventsOf(context, event).filter((other) => other.node === node);
+  return occurrences.length > new Set(occurrences.map(({ message }) => parseInstance(message).name)).size;
 }
 
 export function displaced(context: StoryContext, event: RunEvent): Told {
-  const told = { cell: 'address', tone: 'warn', rule: 'S-HELLO-7' } as const;
-  if (isOverAndOver(context, event)) {
+  const base = { cell: 'address', tone: 'warn', rule: 'S-HELLO-7' } as const;
+  if (isRepeatedReplacement(context, event)) {
     const text = 'several announce one address: of those, each knows who spoke last';
-    return { ...told, key: 'one-address', windowMs: Infinity, text };
+    return { ...base, key: 'one-address', windowMs: Infinity, text };
   }
   const { host, port } = parseInstance(event.message);
   const text = `a new Sentinel in the place of another: ${short(context, host)}, port ${port}`;
-  return { ...told, key: `${event.event}:${event.message}`, windowMs: 1500, text };
+  return { ...base, key: `${event.event}:${event.message}`, windowMs: 1500, text };
 }
 
 export function learned(cell: string, text: string, rule: string): EventFormatter {
   return (context, event) => {
-    const listedAnew =
+    const rediscovery =
       near(context, '+switch-master', event.node, event.t, 5) ??
       near(context, '+promoted-slave', event.node, event.t, 5);
-    if (listedAnew !== undefined) return null;
-    const former = near(context, '+sentinel-invalid-addr', event.node, event.t, 5);
-    if (former !== undefined && isOverAndOver(context, former)) return null;
+    if (rediscovery !== undefined) return null;
+    const replacement = near(context, '+sentinel-invalid-addr', event.node, event.t, 5);
+    if (replacement !== undefined && isRepeatedReplacement(context, replacement)) return null;
     return { cell, key: `learn:${cell}`, windowMs: 3000, text, rule };
   };
 }

@@ -1,4 +1,4 @@
-/** What a teller is: it turns one event into what the timeline tells of it, or passes over it. */
+/** Turns one event into a timeline item. Returns null to leave the event out. */
 
 import type { StoryContext } from '../../../../analysis/explain/context.ts';
 import { parseQuorum } from '../../../../domain/document/payload.ts';
@@ -7,7 +7,7 @@ import type { Told } from './rows.ts';
 
 export type EventFormatter = (context: StoryContext, event: RunEvent) => Told | null;
 
-/** `quorum 2/2`: how many agree and how many are needed. */
+/** Such as `quorum 2/2`: the number of Sentinels that agree, and the number required. */
 export function quorumWords(message: string): string {
   const quorum = parseQuorum(message);
   return quorum === null ? 'quorum' : `quorum ${quorum.agree}/${quorum.needed}`;
