@@ -1,4 +1,7 @@
-/** Writes docs/clients.md from runs: `npx tsx scripts/clients.ts`; with `--check` it exits 1 when the page would change. */
+/**
+ * Generates docs/clients.md from simulations: `npx tsx scripts/clients.ts`. With `--check` it exits with 1 if
+ * the page is out of date.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { CONFIGURATIONS, PLAIN } from './clients/configurations.ts';
 import { measure, measureAll } from './clients/measure.ts';
@@ -6,10 +9,10 @@ import { GUARD, GUARDED, type Guarded, pageText } from './clients/page.ts';
 
 const PAGE = new URL('../docs/clients.md', import.meta.url);
 
-const guarded = Object.fromEntries(
+const minReplicasResults = Object.fromEntries(
   GUARDED.map((fault) => [fault, measure(fault, PLAIN, [GUARD])]),
 ) as Guarded;
-const text = pageText(measureAll(CONFIGURATIONS), guarded);
+const text = pageText(measureAll(CONFIGURATIONS), minReplicasResults);
 
 if (!process.argv.includes('--check')) {
   writeFileSync(PAGE, text);

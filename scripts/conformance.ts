@@ -1,7 +1,8 @@
 /**
- * Recordings of real clusters against the simulation: `tsx scripts/conformance.ts [seeds] [scenario...]`. Prints every difference,
- * `--all` also what agrees; `--summary` prints the table at the head of docs/fidelity.md, `--write` puts it there. Exit 1 when a
- * scenario agrees on less than 97 % of its measures or all together on less than 98 %.
+ * Compares recordings of real clusters with the simulation: `tsx scripts/conformance.ts [seeds]
+ * [scenario...]`. Prints every difference; `--all` also prints the measures that agree. `--summary` prints
+ * the table at the top of docs/fidelity.md, and `--write` updates it there. Exits with 1 if a scenario agrees
+ * on less than 97 % of its measures, or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { LEAST_SHARE, shareThatAgrees } from '../src/analysis/compare/comparison.ts';
@@ -9,14 +10,14 @@ import { comparisonText, shareText } from '../src/ui/report/compare/table.ts';
 import { compareScenario, SCENARIOS } from '../test/conformance/suite.ts';
 import { summaryTable } from './conformance/summaryTable.ts';
 
-const LEAST_SHARE_OF_ALL = 0.98;
+const MIN_OVERALL_SHARE = 0.98;
 const DOCUMENT = new URL('../docs/fidelity.md', import.meta.url);
 const TABLE = /(<!-- conformance -->\n)[\s\S]*?(<!-- end -->)/;
 
-const flags = new Set(process.argv.slice(2).filter((word) => word.startsWith('--')));
-const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
-const seeds = /^[1-9]\d*$/.test(words[0] ?? '') ? Number(words.shift()) : 200;
-const names = words.length > 0 ? words : SCENARIOS;
+const flags = new Set(process.argv.slice(2).filter((arg) => arg.startsWith('--')));
+const positionals = process.argv.slice(2).filter((arg) => !arg.startsWith('--'));
+const seeds = /^[1-9]\d*$/.test(positionals[0] ?? '') ? Number(positionals.shift()) : 200;
+const names = positionals.length > 0 ? positionals : SCENARIOS;
 const wantsTable = flags.has('--summary') || flags.has('--write');
 
 const comparisons = names.map((name) => {
@@ -56,4 +57,4 @@ if (wantsTable) {
 }
 const failing = comparisons.filter(({ measures }) => shareThatAgrees(measures) < LEAST_SHARE);
 for (const { name } of failing) process.stderr.write(`${name} agrees on less than 97 %\n`);
-if (failing.length > 0 || agreeing.length < all.length * LEAST_SHARE_OF_ALL) process.exitCode = 1;
+if (failing.length > 0 || agreeing.length < all.length * MIN_OVERALL_SHARE) process.exitCode = 1;

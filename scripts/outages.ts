@@ -1,7 +1,8 @@
 /**
- * How long applications could not write, recorded and simulated: `tsx scripts/outages.ts [--seeds N] [scenario...]` for recorded
- * scenarios, `tsx scripts/outages.ts <scenario.yaml> <recordings.jsonl>...` for what `npm run record` wrote. Exit 1 when a recorded
- * outage lies outside the simulated ones, or a median is another.
+ * Compares recorded and simulated write outages of applications. Use `tsx scripts/outages.ts [--seeds N]
+ * [scenario...]` for the fixtures, or `tsx scripts/outages.ts <scenario.yaml> <recordings.jsonl>...` for the
+ * output of `npm run record`. Exits with 1 if a recorded outage is outside the simulated range or the medians
+ * disagree.
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -22,7 +23,7 @@ interface Source {
   readonly recordings: readonly RecordedRun[];
 }
 
-const fixture = (name: string): Source => ({ scenario: scenarioOf(name), recordings: readRuns(name) });
+const fromFixture = (name: string): Source => ({ scenario: scenarioOf(name), recordings: readRuns(name) });
 
 function fromFiles(scenarioFile: string, recordingFiles: readonly string[]): Source {
   const lines = recordingFiles.flatMap((file) => readFileSync(file, 'utf8').trim().split('\n'));
@@ -32,18 +33,19 @@ function fromFiles(scenarioFile: string, recordingFiles: readonly string[]): Sou
   };
 }
 
-const seconds = (ms: number) => (ms / 1000).toFixed(2).padStart(6);
+const formatSeconds = (ms: number) => (ms / 1000).toFixed(2).padStart(6);
 
-/** The least, the median and the most, and the median of the lost writes. */
-function cells(outages: readonly Outage[]): string {
+/** Formats the minimum, median and maximum outage, and the median number of lost writes. */
+function formatOutages(outages: readonly Outage[]): string {
   const waits = outages.map(({ waitMs }) => waitMs);
-  const spread = [Math.min(...waits), median(waits), Math.max(...waits)].map(seconds).join(' ');
+  const spread = [Math.min(...waits), median(waits), Math.max(...waits)].map(formatSeconds).join(' ');
   return `${spread} s, ${String(median(outages.map(({ lost }) => lost))).padStart(3)} lost`;
 }
 
-function verdict(compared: ComparedOutage): string {
+function describeMismatch(compared: ComparedOutage): string {
   const { outside } = compared;
-  if (outside.length > 0) return `outside: ${outside.map(({ waitMs }) => seconds(waitMs).trim()).join(', ')}`;
+  if (outside.length > 0)
+    return `outside: ${outside.map(({ waitMs }) => formatSeconds(waitMs).trim()).join(', ')}`;
   return mediansAgree(compared) ? '' : 'another median';
 }
 
@@ -53,17 +55,19 @@ const { values, positionals } = parseArgs({
 });
 const [first = '', ...others] = positionals;
 const names = positionals.length > 0 ? positionals : LIBRARY_SCENARIOS;
-const sources = first.endsWith('.yaml') ? [fromFiles(first, others)] : names.map(fixture);
+const sources = first.endsWith('.yaml') ? [fromFiles(first, others)] : names.map(fromFixture);
 
 for (const { scenario, recordings } of sources) {
   process.stdout.write(`${scenario.name.padEnd(28)}${'recorded'.padEnd(34)}simulated\n`);
   const seeds = Number(values.seeds ?? seedsFor(scenario.name));
   for (const compared of compareOutages(scenario, recordings, seeds)) {
     const { client, recorded, simulated } = compared;
-    const found = verdict(compared);
+    const mismatch = describeMismatch(compared);
     process.stdout.write(
-      `  ${client.padEnd(24)}${cells(recorded)}   ${cells(simulated)}   ${found}`.trimEnd().concat('\n'),
+      `  ${client.padEnd(24)}${formatOutages(recorded)}   ${formatOutages(simulated)}   ${mismatch}`
+        .trimEnd()
+        .concat('\n'),
     );
-    if (found !== '') process.exitCode = 1;
+    if (mismatch !== '') process.exitCode = 1;
   }
 }

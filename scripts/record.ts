@@ -1,4 +1,7 @@
-/** `npm run record -- <scenario.yaml>`: plays a scenario on a real Redis and Sentinel (docs/recording.md). */
+/**
+ * `npm run record -- <scenario.yaml>`: runs a scenario on real Redis and Sentinel processes
+ * (docs/recording.md).
+ */
 
 import { setMaxListeners } from 'node:events';
 import { UsageError } from '../src/ui/cli/usageError.ts';
@@ -11,9 +14,9 @@ const EXIT_INTERNAL = 70;
 const EXIT_INTERRUPTED = 130;
 
 const controller = new AbortController();
-// Every cluster that is recorded beside others waits for it, some of them in several places.
+// Every cluster recorded in parallel adds one or more listeners to the abort signal.
 setMaxListeners(0, controller.signal);
-// Whoever asks again while we clean up is answered by the clean-up's end.
+// Repeated signals during clean-up are ignored, so that the clean-up can finish.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => controller.abort());
 
 async function main(): Promise<number> {
@@ -22,13 +25,13 @@ async function main(): Promise<number> {
     process.stdout.write(request);
     return 0;
   }
-  const tell = (line: string) => {
+  const log = (line: string) => {
     if (!request.quiet) process.stderr.write(`${line}\n`);
   };
-  return recordAll(request, tell, controller.signal);
+  return recordAll(request, log, controller.signal);
 }
 
-function fail(error: unknown): number {
+function reportError(error: unknown): number {
   if (controller.signal.aborted) {
     process.stderr.write('interrupted; everything that was started is ended\n');
     return EXIT_INTERRUPTED;
@@ -45,4 +48,4 @@ function fail(error: unknown): number {
   return EXIT_INTERNAL;
 }
 
-process.exitCode = await main().catch(fail);
+process.exitCode = await main().catch(reportError);

@@ -1,6 +1,6 @@
 /**
- * An application of a recording that goes through a real client library for Node: ioredis or node-redis, as they are installed where
- * the recorder runs. Speaks with the recorder as `recordClient.ts` does.
+ * A recorded application that uses a real Node.js client library: ioredis or node-redis, as installed in the
+ * recorder's working directory. It talks to the recorder with the same protocol as `recordClient.ts`.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -13,41 +13,41 @@ import { receivedBy, type TaskCommand, wantedBy } from '../models/client/tasks.t
 import type { ClientStart } from './record/clients.ts';
 import { nowUs, waitUntil } from './record/clock.ts';
 
-/** Does what the application does again and again with this key; gives what came, if something did. */
+/** Runs the application's command once with this key. Returns the received value, if any. */
 type Call = (key: string) => Promise<string | null>;
 
-/** Hears each message of a subscription. */
-type Hear = (message: string) => void;
+/** Receives each message of a subscription. */
+type MessageHandler = (message: string) => void;
 
-interface Place {
+interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: the libraries are not there when this is checked
+// biome-ignore lint/suspicious/noExplicitAny: the libraries are not installed when this file is type-checked
 const load = createRequire(join(process.cwd(), 'package.json')) as (name: string) => any;
 
-/** Scenario files write functions as texts: `(times) => 100`. */
-function revived(options: unknown): unknown {
+/** Turns options that a scenario writes as function source, such as `(times) => 100`, into functions. */
+function reviveFunctions(options: unknown): unknown {
   if (typeof options === 'string' && /=>|^function\b/.test(options)) return runInThisContext(`(${options})`);
   if (typeof options !== 'object' || options === null || Array.isArray(options)) return options;
-  return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, revived(value)]));
+  return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, reviveFunctions(value)]));
 }
 
-type Connect = (spec: ApplicationSpec, sentinels: Place[], hear: Hear) => Promise<Call>;
+type Connect = (spec: ApplicationSpec, sentinels: Endpoint[], onMessage: MessageHandler) => Promise<Call>;
 
-/** A subscription lasts as long as the program. */
-const forEver = () => new Promise<never>(() => {});
+/** Never resolves: a subscription lasts until the program exits. */
+const waitForever = () => new Promise<never>(() => {});
 
 const PACKAGES: Readonly<Record<string, string>> = { ioredis: 'ioredis', 'node-redis': 'redis' };
 
 const LIBRARIES: Readonly<Record<string, Connect>> = {
-  async ioredis({ masterName, password, options, task }, sentinels, hear) {
+  async ioredis({ masterName, password, options, task }, sentinels, onMessage) {
     const { Redis } = load('ioredis');
     const role = task.command === 'GET' ? 'slave' : 'master';
     const client = new Redis({ sentinels, name: masterName, password, role, ...(options as object) });
     client.on('error', () => {});
-    client.on('message', (_channel: string, message: string) => hear(message));
+    client.on('message', (_channel: string, message: string) => onMessage(message));
     const { name, timeoutMs } = task;
     const calls: Readonly<Record<TaskCommand, Call>> = {
       SET: (key) => client.set(key, key),
@@ -55,12 +55,12 @@ const LIBRARIES: Readonly<Record<string, Connect>> = {
       RPUSH: (key) => client.rpush(name, key),
       PUBLISH: (key) => client.publish(name, key),
       BLPOP: async () => (await client.blpop(name, timeoutMs / 1000))?.[1] ?? null,
-      SUBSCRIBE: () => client.subscribe(name).then(forEver),
+      SUBSCRIBE: () => client.subscribe(name).then(waitForever),
     };
     return calls[task.command];
   },
 
-  async 'node-redis'({ masterName, password, options, task }, sentinelRootNodes, hear) {
+  async 'node-redis'({ masterName, password, options, task }, sentinelRootNodes, onMessage) {
     const given = options as { readonly nodeClientOptions?: object };
     const nodeClientOptions = { ...(password === null ? {} : { password }), ...given.nodeClientOptions };
     const { createSentinel } = load('redis');
@@ -74,14 +74,16 @@ const LIBRARIES: Readonly<Record<string, Connect>> = {
       RPUSH: (key) => client.rPush(name, key),
       PUBLISH: (key) => client.publish(name, key),
       BLPOP: async () => (await client.blPop(name, timeoutMs / 1000))?.element ?? null,
-      SUBSCRIBE: () => client.subscribe(name, hear).then(forEver),
+      SUBSCRIBE: () => client.subscribe(name, onMessage).then(waitForever),
     };
     return calls[task.command];
   },
 };
 
-/** The first words that the models use for what libraries say at length. */
-const KINDS: readonly (readonly [RegExp, string])[] = [
+/**
+ * Maps the libraries' error messages to the models' error kinds. An empty kind means the Redis error prefix.
+ */
+const ERROR_KINDS: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, 'REFUSED'],
   [/EHOSTUNREACH|ENETUNREACH/, 'UNREACHABLE'],
   [/time(d )?[ -]?out/i, 'TIMEOUT'],
@@ -89,16 +91,16 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
   [/^([A-Z]{4,})\b/, ''],
 ];
 
-function kindOf(error: unknown): string {
+function errorKindOf(error: unknown): string {
   const text = String((error as Error).message);
-  for (const [pattern, kind] of KINDS) {
-    const found = pattern.exec(text);
-    if (found !== null) return kind || found[1]!;
+  for (const [pattern, kind] of ERROR_KINDS) {
+    const match = pattern.exec(text);
+    if (match !== null) return kind || match[1]!;
   }
   return 'CLOSED';
 }
 
-function noteRefusal(record: WriteRecord, kind: string): void {
+function recordError(record: WriteRecord, kind: string): void {
   const known = record.refused.find((each) => each.kind === kind);
   const atUs = nowUs();
   if (known === undefined) record.refused.push({ kind, count: 1, firstUs: atUs, lastUs: atUs });
@@ -112,26 +114,26 @@ async function run(
   const addressOf = new Map(names);
   const sentinels = spec.sentinels.map(({ host, port }) => ({ host: addressOf.get(host) ?? host, port }));
   await waitUntil(startUs, new AbortController().signal);
-  const note = (text: string) => {
+  const recordValue = (text: string) => {
     record.received!.atUs.push(nowUs());
     if (record.received!.wanted !== 'read') record.received!.texts.push(text);
   };
-  const options = revived(spec.options);
-  const call = await LIBRARIES[spec.library]!({ ...spec, options }, sentinels, note);
+  const options = reviveFunctions(spec.options);
+  const call = await LIBRARIES[spec.library]!({ ...spec, options }, sentinels, recordValue);
   for (let nextUs = startUs; nextUs < endUs; nextUs = Math.max(nowUs(), nextUs)) {
     const waitMs = (nextUs - nowUs()) / 1000;
-    // Timers drop fractions of a millisecond.
+    // Round up, because timers truncate fractions of a millisecond.
     if (waitMs > 0) await sleep(Math.ceil(waitMs));
-    // As in the simulation, one write that is late makes all later ones late.
+    // As in the simulation, a late write delays all later writes.
     nextUs = nowUs() + spec.writeUs;
     const { sequence } = record;
     try {
       const text = await call(writeKey(spec.name, sequence));
       if (record.received === null) acknowledge(record);
-      else if (text !== null) note(text);
+      else if (text !== null) recordValue(text);
       if (spec.task.command === 'BLPOP') nextUs = nowUs();
     } catch (error) {
-      noteRefusal(record, kindOf(error));
+      recordError(record, errorKindOf(error));
     }
     record.sequence++;
   }
@@ -143,14 +145,17 @@ function acknowledge(record: WriteRecord): void {
   record.ackedBy.push('');
 }
 
-/** Many that did so later would hold up the servers beside them. A library that is not there is told of when it is used. */
-function loadAhead(library: string): void {
+/**
+ * Loads the library before the recording starts; many processes loading it later would slow the servers. A
+ * missing library is reported on first use.
+ */
+function preload(library: string): void {
   try {
     load(PACKAGES[library]!);
   } catch {}
 }
 
-loadAhead(process.argv[2]!);
+preload(process.argv[2]!);
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const first = await lines.next();
 if (first.done !== true) {
@@ -169,7 +174,7 @@ if (first.done !== true) {
     received: receivedBy(wantedBy(task)),
   };
   const running = run(start, record);
-  // One that has died would look like one whose outage never ends.
+  // Exit with an error, because a crashed application would otherwise look like an endless outage.
   running.catch((error: unknown) =>
     process.stderr.write(`${name}: ${String(error)}\n`, () => process.exit(1)),
   );

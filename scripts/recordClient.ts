@@ -1,6 +1,7 @@
 /**
- * One client of a recording, in a process (and, where there are any, a network namespace) of its own. Reads its start as one
- * line of JSON; runs until its input says `end`, then writes its state as JSON. Input that ends otherwise ends it too.
+ * Runs the generic client model for a recording, in its own process and, if available, its own network
+ * namespace. It reads its start parameters as one line of JSON, runs until it reads `end`, then prints its
+ * state as JSON. It also exits if standard input closes.
  */
 import { createInterface } from 'node:readline';
 import { clientBehaviour } from '../models/client/client.ts';
@@ -14,12 +15,12 @@ const first = await lines.next();
 if (first.done !== true) {
   const { process: client, startUs, endUs } = JSON.parse(first.value) as ClientStart<ClientSpec>;
   const host = new SocketHost<ClientSpec, ClientState>(client, clientBehaviour);
-  const never = new AbortController().signal;
+  const neverAborted = new AbortController().signal;
   let state: ClientState | null = null;
   const running = (async () => {
-    await waitUntil(startUs, never);
+    await waitUntil(startUs, neverAborted);
     host.boot();
-    await waitUntil(endUs, never);
+    await waitUntil(endUs, neverAborted);
     state = host.stop();
   })();
   const next = await lines.next();

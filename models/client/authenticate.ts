@@ -1,6 +1,6 @@
 import type { ConnectionId, Host } from '../process.ts';
 
-/** Sends AUTH where there is a password, and returns how many replies it brings. */
+/** Sends AUTH if a password is set. Returns the number of replies to expect: 0 or 1. */
 export function authenticate(
   host: Host,
   connection: ConnectionId,

@@ -1,7 +1,8 @@
 /**
- * A client that writes: one write at a time, every `writeUs`. After -READONLY, a closed connection, a time-out or a
- * failed discovery it drops its connection and discovers again before its next write; after -NOREPLICAS and other
- * errors it keeps it. A direct client knows one node and never looks for another (R-CLI-4).
+ * The generic client model (no specific library). It sends one write at a time, every `writeUs`. After
+ * -READONLY, a closed connection, a timeout or a failed discovery it drops its connection and discovers the
+ * master again before the next write; after -NOREPLICAS and other errors it keeps the connection. A direct
+ * client has one fixed node and never looks for another (R-CLI-4).
  */
 import type { Message, Reply } from '../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
@@ -38,13 +39,13 @@ function startWrite(state: ClientState, host: Host): void {
   if (state.rediscover === 'always') dropConnection(state, host);
   if (state.connection !== 0) sendWrite(state, host);
   else if (state.direct !== null) connectDirectly(state, host, state.direct);
-  else onProgress(state, host, startDiscovery(state, host));
+  else onDiscoveryProgress(state, host, startDiscovery(state, host));
 }
 
 function connectDirectly(state: ClientState, host: Host, node: { host: string; port: number }): void {
   const address = host.resolve(node.host);
   if (address === null) {
-    refuse(state, host, 'UNREACHABLE');
+    failWrite(state, host, 'UNREACHABLE');
     return;
   }
   state.connection = host.connect(address, node.port);
@@ -53,9 +54,9 @@ function connectDirectly(state: ClientState, host: Host, node: { host: string; p
   sendWrite(state, host);
 }
 
-function onProgress(state: ClientState, host: Host, progress: Progress): void {
+function onDiscoveryProgress(state: ClientState, host: Host, progress: Progress): void {
   if (progress === 'found') sendWrite(state, host);
-  else if (progress === 'failed') refuse(state, host, 'NOMASTER');
+  else if (progress === 'failed') failWrite(state, host, 'NOMASTER');
 }
 
 function sendWrite(state: ClientState, host: Host): void {
@@ -66,15 +67,15 @@ function sendWrite(state: ClientState, host: Host): void {
     timeoutUs === null ? NEVER : host.nowUs + timeoutUs + drawBelow(state.timer, TIMEOUT_LATENESS_US);
 }
 
-/** The server takes its own time over a command that blocks. */
+/** The reply timeout, extended by the server-side timeout of a BLPOP. Null if the client waits forever. */
 function replyTimeoutUs({ task, timeoutUs }: ClientState): number | null {
   if (timeoutUs === null || task.command !== 'BLPOP') return timeoutUs;
   return task.timeoutMs === 0 ? null : task.timeoutMs * 1000 + timeoutUs;
 }
 
 function onReply(state: ClientState, host: Host, reply: Message): void {
-  if (reply.kind === 'error') onRefusal(state, host, reply);
-  else if (wantedBy(state.task) !== null) onAnswer(state, host, reply);
+  if (reply.kind === 'error') onErrorReply(state, host, reply);
+  else if (wantedBy(state.task) !== null) onDataReply(state, host, reply);
   else {
     state.ackedSequences.push(state.sequence);
     state.ackedAtUs.push(host.nowUs);
@@ -83,21 +84,24 @@ function onReply(state: ClientState, host: Host, reply: Message): void {
   }
 }
 
-/** A subscription lasts as long as its connection; whoever has a job looks for the next one at once. */
-function onAnswer(state: ClientState, host: Host, reply: Message): void {
+/**
+ * Handles the reply to a GET, BLPOP or SUBSCRIBE. A subscription stays open until its connection ends;
+ * otherwise the next command is sent immediately.
+ */
+function onDataReply(state: ClientState, host: Host, reply: Message): void {
   receive(state.task, state.received!, host, reply);
   state.nextWriteUs = host.nowUs;
   if (state.task.command === 'SUBSCRIBE') state.replyDeadlineUs = NEVER;
   else endWrite(state, host);
 }
 
-function onRefusal(state: ClientState, host: Host, reply: Extract<Reply, { kind: 'error' }>): void {
+function onErrorReply(state: ClientState, host: Host, reply: Extract<Reply, { kind: 'error' }>): void {
   const kind = errorKind(reply.text);
   if (kind === 'READONLY' && state.direct === null) dropConnection(state, host);
-  refuse(state, host, kind);
+  failWrite(state, host, kind);
 }
 
-function refuse(state: ClientState, host: Host, kind: OwnRefusal | string): void {
+function failWrite(state: ClientState, host: Host, kind: OwnRefusal | string): void {
   countRefusal(state.refused, host, kind);
   endWrite(state, host);
 }
@@ -122,7 +126,10 @@ function forgetConnection(state: ClientState): void {
   state.skipReplies = 0;
 }
 
-/** While a write is under way the next slot is waited for first: its reply nearly always comes before. */
+/**
+ * Schedules the next wake-up. During a write, the client sleeps until the next write slot rather than the
+ * reply deadline, because the reply almost always arrives before that slot.
+ */
 function scheduleWake(state: ClientState, host: Host): void {
   let dueUs = state.nextWriteUs;
   if (state.startedUs >= 0 && dueUs <= host.nowUs) dueUs = state.replyDeadlineUs;
@@ -137,10 +144,10 @@ function onConnectionLost(state: ClientState, host: Host, connection: Connection
   if (reader !== null && isReading(reader, connection)) {
     onReaderLost(state, host, reader, kind);
   } else if (state.discovery?.connection === connection) {
-    onProgress(state, host, discoverNext(state, host));
+    onDiscoveryProgress(state, host, discoverNext(state, host));
   } else if (state.connection === connection) {
     forgetConnection(state);
-    if (state.awaitingReply) refuse(state, host, kind);
+    if (state.awaitingReply) failWrite(state, host, kind);
   } else if (!forgetSentinelConnection(state, connection)) {
     onSubscriptionLost(state, host, connection);
   }
@@ -182,7 +189,7 @@ export const clientBehaviour: Behaviour<ClientSpec, ClientState, null> = {
       if (state.skipReplies > 0) state.skipReplies--;
       else onReply(state, host, message);
     } else if (state.discovery?.connection === connection) {
-      onProgress(state, host, onDiscoveryReply(state, host, message as Reply));
+      onDiscoveryProgress(state, host, onDiscoveryReply(state, host, message as Reply));
     } else if (state.reader !== null && isReading(state.reader, connection)) {
       onReaderReply(state, host, state.reader, message as Reply);
     } else if (isSubscription(state, connection) && message.kind === 'message') {
@@ -195,11 +202,11 @@ export const clientBehaviour: Behaviour<ClientSpec, ClientState, null> = {
     const { nowUs } = host;
     if (nowUs >= state.resubscribeUs) subscribe(state, host);
     if (state.discovery !== null && nowUs >= state.discovery.deadlineUs) {
-      onProgress(state, host, discoverNext(state, host));
+      onDiscoveryProgress(state, host, discoverNext(state, host));
     }
     if (nowUs >= state.replyDeadlineUs) {
       dropConnection(state, host);
-      refuse(state, host, 'TIMEOUT');
+      failWrite(state, host, 'TIMEOUT');
     }
     if (state.startedUs < 0 && nowUs >= state.nextWriteUs) startWrite(state, host);
     if (state.reader !== null) wakeReader(state, host, state.reader);

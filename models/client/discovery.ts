@@ -1,7 +1,7 @@
 /**
- * How a client finds the master: it asks the sentinels in order, connects to the address that one names and checks
- * ROLE; whatever fails, the next sentinel is asked. So a client may find the new master through the leader while
- * the first sentinel still names the old one (R-CLI-1).
+ * Master discovery for the generic client: ask the Sentinels in order, connect to the reported address and
+ * check ROLE. After any failure, ask the next Sentinel. A client can therefore find the new master through
+ * the failover leader while the first Sentinel still reports the old one (R-CLI-1).
  */
 import type { Reply, Request } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
@@ -9,18 +9,21 @@ import { drawBelow } from '../random.ts';
 import { authenticate } from './authenticate.ts';
 import type { ClientState, Discovery } from './state.ts';
 
-/** Time allowed for one sentinel to answer, and again for the node that it names. */
+/** Timeout for one Sentinel's reply. The ROLE check of the reported node gets the same time again. */
 export const DISCOVERY_TIMEOUT_US = 500_000;
 
-/** Recorded clients notice a time-out of 500 ms up to some milliseconds late. */
+/**
+ * Maximum delay in noticing a timeout. Recorded clients noticed a 500 ms timeout up to a few milliseconds
+ * late.
+ */
 export const TIMEOUT_LATENESS_US = 4000;
 
 const ROLE: Request = { kind: 'ROLE' };
 
-/** What a discovery that goes on or ends tells the client. */
+/** The status of a discovery after one step. */
 export type Progress = 'pending' | 'found' | 'failed';
 
-/** Begins with the first sentinel. */
+/** Starts a discovery at the first Sentinel. */
 export function startDiscovery(state: ClientState, host: Host): Progress {
   return askSentinel(state, host, 0);
 }
@@ -39,12 +42,15 @@ function askSentinel(state: ClientState, host: Host, sentinel: number): Progress
     connection,
     address: '',
     skipReplies: 0,
-    deadlineUs: deadline(state, host),
+    deadlineUs: discoveryDeadlineUs(state, host),
   };
   return 'pending';
 }
 
-/** The connection to a sentinel, which stays open between discoveries; 0 when its name does not resolve. */
+/**
+ * Returns the connection to a Sentinel, opening it if needed; it stays open between discoveries. Returns 0 if
+ * the hostname does not resolve.
+ */
 function sentinelConnection(state: ClientState, host: Host, sentinel: number): ConnectionId {
   const known = state.sentinelConnections[sentinel]!;
   if (known !== 0) return known;
@@ -57,7 +63,7 @@ function sentinelConnection(state: ClientState, host: Host, sentinel: number): C
   return connection;
 }
 
-/** The sentinel, or the node it named, is of no use: goes on with the next sentinel. */
+/** Gives up on the current Sentinel, or on the node it reported, and asks the next Sentinel. */
 export function discoverNext(state: ClientState, host: Host): Progress {
   const { sentinel, step, connection } = state.discovery!;
   host.close(connection);
@@ -65,7 +71,7 @@ export function discoverNext(state: ClientState, host: Host): Progress {
   return askSentinel(state, host, sentinel + 1);
 }
 
-/** A connection to a sentinel has ended; true when it was one. */
+/** Forgets a closed connection to a Sentinel. Returns false if `connection` was not a Sentinel connection. */
 export function forgetSentinelConnection(state: ClientState, connection: ConnectionId): boolean {
   const index = state.sentinelConnections.indexOf(connection);
   if (index < 0) return false;
@@ -74,7 +80,10 @@ export function forgetSentinelConnection(state: ClientState, connection: Connect
   return true;
 }
 
-/** A reply on the discovery's connection. `found`: the connection has become the client's data connection. */
+/**
+ * Handles a reply during discovery. On `found`, the checked connection has become the client's data
+ * connection.
+ */
 export function onDiscoveryReply(state: ClientState, host: Host, reply: Reply): Progress {
   const discovery = state.discovery!;
   if (discovery.step === 'asking' && state.sentinelGreetings[discovery.sentinel]! > 0) {
@@ -96,22 +105,22 @@ function onAddress(state: ClientState, host: Host, reply: Reply): Progress {
   discovery.connection = host.connect(address, Number(port));
   discovery.address = `${address}:${port}`;
   discovery.step = 'checking';
-  discovery.deadlineUs = deadline(state, host);
+  discovery.deadlineUs = discoveryDeadlineUs(state, host);
   return 'pending';
 }
 
-/** The node that a sentinel named has accepted: is it a master? */
+/** Sends ROLE to the node that a Sentinel reported, once the connection is established. */
 export function checkRole(state: ClientState, host: Host, discovery: Discovery): void {
   discovery.skipReplies = authenticate(host, discovery.connection, state.password, state.user);
   host.send(discovery.connection, ROLE);
 }
 
-function deadline(state: ClientState, host: Host): number {
+function discoveryDeadlineUs(state: ClientState, host: Host): number {
   return host.nowUs + DISCOVERY_TIMEOUT_US + drawBelow(state.timer, TIMEOUT_LATENESS_US);
 }
 
 function onRole(state: ClientState, host: Host, reply: Reply): Progress {
-  // Who may not ask for the role takes the Sentinel's word for it.
+  // If an ACL denies ROLE, the client trusts the Sentinel.
   const isDenied = reply.kind === 'error' && reply.text.startsWith('NOPERM');
   if (!isDenied && textsOf(reply)[0] !== 'master') return discoverNext(state, host);
   const discovery = state.discovery!;
@@ -122,7 +131,10 @@ function onRole(state: ClientState, host: Host, reply: Reply): Progress {
   return 'found';
 }
 
-/** The items of an array reply, as far as they are texts; none for anything else. */
+/**
+ * Returns the items of an array reply as strings, with null for items that are not bulk strings. Empty for
+ * other replies.
+ */
 export function textsOf(reply: Reply): (string | null)[] {
   if (reply.kind !== 'array' || reply.items === null) return [];
   return reply.items.map((item) => (item.kind === 'bulk' ? item.text : null));

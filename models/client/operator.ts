@@ -1,4 +1,7 @@
-/** An operator at a node's own command line: sends commands over the loopback device and notes the replies. */
+/**
+ * An operator at a node's command line, who sends commands over the loopback interface or runs redis-cli, and
+ * records the replies.
+ */
 import type { Reply, Request } from '../commands.ts';
 import { LOOPBACK } from '../network/address.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
@@ -14,27 +17,29 @@ import {
   takeAnswer,
 } from './redisCli.ts';
 
-/** A reply that takes longer is not waited for. */
+/** Replies that take longer than this are discarded. */
 const REPLY_WAIT_US = 1_000_000;
 
 export interface OperatorSpec {
   readonly port: number;
-  /** Null: the default one. */
+  /** Null for the default user. */
   readonly user: string | null;
   readonly password: string | null;
 }
 
-/** Commands sent together over one connection. */
+/** A batch of commands sent over one connection. */
 export interface OperatorJob {
   readonly connection: ConnectionId;
   readonly sentUs: number;
   readonly expected: number;
   skipReplies: number;
-  /** In order; shorter than `expected` while replies are missing. */
+  /** The replies in order; fewer than `expected` while some are missing. */
   readonly replies: Reply[];
 }
 
-/** What an operator has noted survives the machine at whose command line the commands were typed. */
+/**
+ * The operator's record of jobs. It is stored as the process's disk, so it survives a restart of the machine.
+ */
 export type OperatorNotes = OperatorJob[];
 
 export interface OperatorState {
@@ -42,48 +47,48 @@ export interface OperatorState {
   readonly user: string | null;
   readonly password: string | null;
   readonly jobs: OperatorNotes;
-  /** Of redis-cli, those that are not over. */
+  /** The redis-cli calls that are still running. */
   readonly calls: CliCall[];
 }
 
-/** Sends commands to the operator's node, from its own command line; gives the job's place among its jobs. */
+/** Sends commands to the operator's node over loopback. Returns the index of the new job in `state.jobs`. */
 export function operate(state: OperatorState, host: Host, requests: readonly Request[]): number {
   const connection = host.connect(LOOPBACK, state.port);
   const skipReplies = authenticate(host, connection, state.password, state.user);
   for (const request of requests) host.send(connection, request);
-  const jobs = state.jobs.push({
+  const jobCount = state.jobs.push({
     connection,
     sentUs: host.nowUs,
     expected: requests.length,
     skipReplies,
     replies: [],
   });
-  return jobs - 1;
+  return jobCount - 1;
 }
 
-/** Runs redis-cli at the operator's command line. */
-export function runCli(state: OperatorState, host: Host, order: CliOrder): CliCall {
-  const call = callCli(host, order);
+/** Runs redis-cli on the operator's machine. */
+export function runCli(state: OperatorState, host: Host, request: CliOrder): CliCall {
+  const call = callCli(host, request);
   if (call.ended === null) state.calls.push(call);
-  settle(state, host);
+  updateCalls(state, host);
   return call;
 }
 
-function callOn({ calls }: OperatorState, connection: ConnectionId): CliCall | undefined {
+function findCall({ calls }: OperatorState, connection: ConnectionId): CliCall | undefined {
   return calls.find((call) => call.connection === connection);
 }
 
-/** Forgets what is over, and asks to be woken for the others. */
-function settle({ calls }: OperatorState, host: Host): void {
+/** Removes finished redis-cli calls and schedules a wake-up for the others. */
+function updateCalls({ calls }: OperatorState, host: Host): void {
   for (let i = calls.length - 1; i >= 0; i--) if (calls[i]!.ended !== null) calls.splice(i, 1);
   host.wakeAt(Math.min(...calls.map(cliDueUs)));
 }
 
-function endCall(state: OperatorState, host: Host, connection: ConnectionId, why: CliEnd): void {
-  const call = callOn(state, connection);
+function endCall(state: OperatorState, host: Host, connection: ConnectionId, reason: CliEnd): void {
+  const call = findCall(state, connection);
   if (call === undefined) return;
-  call.ended ??= why;
-  settle(state, host);
+  call.ended ??= reason;
+  updateCalls(state, host);
 }
 
 export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorNotes> = {
@@ -91,18 +96,18 @@ export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorN
   boot: ({ port, user, password }, jobs) => ({ port, user, password, jobs, calls: [] }),
   accepted() {},
   connected(state, host, connection) {
-    const call = callOn(state, connection);
+    const call = findCall(state, connection);
     if (call === undefined) return;
     greet(call, host);
-    settle(state, host);
+    updateCalls(state, host);
   },
   failed: endCall,
   closed: endCall,
   receive(state, host, connection, message) {
-    const call = callOn(state, connection);
+    const call = findCall(state, connection);
     if (call !== undefined) {
       takeAnswer(call, host, message);
-      settle(state, host);
+      updateCalls(state, host);
       return;
     }
     const job = state.jobs.find((candidate) => candidate.connection === connection);
@@ -116,7 +121,7 @@ export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorN
   },
   wake(state, host) {
     for (const call of state.calls) goOn(call, host);
-    settle(state, host);
+    updateCalls(state, host);
   },
   resumed() {},
   signal() {},

@@ -1,7 +1,8 @@
 /**
- * Reads, beside the writes and on a connection of their own: one GET at a time, of the key last acknowledged. A discovering
- * client reads from a replica ({@link ReplicaSearch}) and looks for another after a closed connection, a time-out or
- * -LOADING; after any other error, -MASTERDOWN among them, it keeps the one it has. A direct client reads from its one node.
+ * The reads of the generic client. They run alongside the writes on a separate connection: one GET at a time,
+ * of the last acknowledged key. A discovering client reads from a replica ({@link ReplicaSearch}) and looks
+ * for another after a closed connection, a timeout or -LOADING; after any other error, including -MASTERDOWN,
+ * it keeps its replica. A direct client reads from its fixed node.
  */
 import type { Reply } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
@@ -16,7 +17,7 @@ import { receive, type Task } from './tasks.ts';
 const NEVER = Number.POSITIVE_INFINITY;
 const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
-/** Null for a client that does not read. */
+/** Returns null for a client that does not read. */
 export function createReader(spec: ClientSpec, host: Host): Reader | null {
   if (spec.reads === null) return null;
   const timer = host.stream('read-timer');
@@ -36,7 +37,7 @@ export function createReader(spec: ClientSpec, host: Host): Reader | null {
   };
 }
 
-/** When the reader has something to do by itself. */
+/** Returns the time of the reader's next read or timeout. */
 export function readerDueUs({ busy, search, replyDeadlineUs, nextReadUs }: Reader): number {
   if (!busy) return nextReadUs;
   return search === null ? replyDeadlineUs : search.deadlineUs;
@@ -49,10 +50,10 @@ export function wakeReader(state: ClientState, host: Host, reader: Reader): void
     startRead(state, host, reader);
   } else if (reader.search !== null) {
     searchNext(reader, host);
-    onSearched(state, host, reader);
+    failIfSearchExhausted(state, host, reader);
   } else {
     dropConnection(reader, host);
-    refuse(state, host, reader, 'TIMEOUT');
+    failRead(state, host, reader, 'TIMEOUT');
   }
 }
 
@@ -63,7 +64,7 @@ function startRead(state: ClientState, host: Host, reader: Reader): void {
     sendRead(state, host, reader);
   } else if (state.direct === null) {
     startSearch(reader, host);
-    onSearched(state, host, reader);
+    failIfSearchExhausted(state, host, reader);
   } else {
     connectDirectly(state, host, reader, state.direct);
   }
@@ -76,11 +77,11 @@ function connectDirectly(
   node: { readonly host: string; readonly port: number },
 ): void {
   const address = host.resolve(node.host);
-  if (address === null) refuse(state, host, reader, 'UNREACHABLE');
-  else adopt(state, host, reader, host.connect(address, node.port));
+  if (address === null) failRead(state, host, reader, 'UNREACHABLE');
+  else useConnection(state, host, reader, host.connect(address, node.port));
 }
 
-function adopt(state: ClientState, host: Host, reader: Reader, connection: ConnectionId): void {
+function useConnection(state: ClientState, host: Host, reader: Reader, connection: ConnectionId): void {
   reader.connection = connection;
   reader.skipReplies = authenticate(host, connection, state.password, state.user);
   sendRead(state, host, reader);
@@ -97,11 +98,11 @@ function sendRead(state: ClientState, host: Host, reader: Reader): void {
       : host.nowUs + state.timeoutUs + drawBelow(reader.timer, TIMEOUT_LATENESS_US);
 }
 
-function onSearched(state: ClientState, host: Host, reader: Reader): void {
-  if (reader.search === null) refuse(state, host, reader, 'NOREPLICA');
+function failIfSearchExhausted(state: ClientState, host: Host, reader: Reader): void {
+  if (reader.search === null) failRead(state, host, reader, 'NOREPLICA');
 }
 
-function refuse(state: ClientState, host: Host, reader: Reader, kind: OwnRefusal | string): void {
+function failRead(state: ClientState, host: Host, reader: Reader, kind: OwnRefusal | string): void {
   countRefusal(state.refused, host, kind);
   endRead(reader, host);
 }
@@ -118,35 +119,35 @@ function dropConnection(reader: Reader, host: Host): void {
   reader.skipReplies = 0;
 }
 
-/** True when the connection is the reader's. */
+/** True if `connection` belongs to the reader or to its replica search. */
 export function isReading(reader: Reader, connection: ConnectionId): boolean {
   return reader.connection === connection || reader.search?.connection === connection;
 }
 
-/** A connection of the reader stands: a node that was tried is taken. */
+/** Handles an established connection: the candidate node becomes the one to read from. */
 export function onReaderConnected(state: ClientState, host: Host, reader: Reader): void {
   const { search } = reader;
   if (search === null || search.step !== 'connecting') return;
   reader.search = null;
-  adopt(state, host, reader, search.connection);
+  useConnection(state, host, reader, search.connection);
 }
 
-/** A connection of the reader could not be made, or has ended. */
+/** Handles a failed or closed connection of the reader. */
 export function onReaderLost(state: ClientState, host: Host, reader: Reader, kind: OwnRefusal): void {
   if (reader.search !== null) {
     searchNext(reader, host);
-    onSearched(state, host, reader);
+    failIfSearchExhausted(state, host, reader);
     return;
   }
   dropConnection(reader, host);
-  if (reader.busy) refuse(state, host, reader, kind);
+  if (reader.busy) failRead(state, host, reader, kind);
 }
 
-/** A reply on a connection of the reader. */
+/** Handles a reply on a connection of the reader. */
 export function onReaderReply(state: ClientState, host: Host, reader: Reader, reply: Reply): void {
   if (reader.search !== null) {
     onSearchReply(reader, host, reply);
-    onSearched(state, host, reader);
+    failIfSearchExhausted(state, host, reader);
   } else if (reader.skipReplies > 0) {
     reader.skipReplies--;
   } else {
@@ -162,5 +163,5 @@ function onReadReply(state: ClientState, host: Host, reader: Reader, reply: Repl
   }
   const kind = errorKind(reply.text);
   if (kind === 'LOADING' && state.direct === null) dropConnection(reader, host);
-  refuse(state, host, reader, kind);
+  failRead(state, host, reader, kind);
 }

@@ -1,4 +1,6 @@
-/** redis-cli: one connection, over which each command is sent when the one before it is answered. */
+/**
+ * The model of redis-cli: one connection, over which each command is sent after the previous one is answered.
+ */
 import { UNKNOWN_COMMAND, unknownCommand } from '../commandErrors.ts';
 import type { Message, Request } from '../commands.ts';
 import { parseRequest } from '../parseRequest.ts';
@@ -8,25 +10,25 @@ import { authenticate } from './authenticate.ts';
 export interface CliOrder {
   readonly host: string;
   readonly port: number;
-  /** Null: the default one. */
+  /** Null for the default user. */
   readonly user: string | null;
   readonly password: string | null;
-  /** 0: none is selected. */
+  /** The database to SELECT; 0 sends no SELECT. */
   readonly database: number;
   readonly commands: readonly (readonly string[])[];
-  /** Each is sent so often; -1: until somebody ends it. */
+  /** How many times each command is sent; -1 repeats until interrupted. */
   readonly repeat: number;
-  /** After each answer. */
+  /** The pause after each reply. */
   readonly intervalUs: number;
-  /** Whoever typed it presses Ctrl-C after so long. */
+  /** The timeout: the user presses Ctrl-C after this time. */
   readonly patienceUs: number;
 }
 
-/** One command with what came back; pushes of a subscription are many. */
+/** One command and its replies. A subscription has many replies. */
 export interface Exchange {
   readonly words: readonly string[];
   readonly sentUs: number;
-  /** Null: no answer yet. */
+  /** The time of the first reply. Null if there is none yet. */
   answeredUs: number | null;
   readonly answers: Message[];
 }
@@ -34,22 +36,22 @@ export interface Exchange {
 export interface CliCall {
   readonly order: CliOrder;
   readonly connection: ConnectionId | null;
-  /** Replies to AUTH and SELECT that are still to come, and those that came. */
+  /** The number of outstanding replies to AUTH and SELECT. `greeted` holds those that have arrived. */
   greetings: number;
   readonly greeted: Message[];
   readonly exchanges: Exchange[];
-  /** When the next command is sent; Infinity: once there is an answer. */
+  /** When the next command is sent. Infinity while a reply is awaited. */
   nextUs: number;
   readonly giveUpUs: number;
-  /** Why it is over; null: it is not. */
+  /** Why the call ended. Null while it is running. */
   ended: CliEnd | null;
 }
 
 export type CliEnd = 'done' | 'interrupted' | ConnectFailure | CloseReason;
 
-function newCall(order: CliOrder, connection: ConnectionId | null, giveUpUs: number): CliCall {
+function createCall(request: CliOrder, connection: ConnectionId | null, giveUpUs: number): CliCall {
   return {
-    order,
+    order: request,
     connection,
     greetings: 0,
     greeted: [],
@@ -60,19 +62,21 @@ function newCall(order: CliOrder, connection: ConnectionId | null, giveUpUs: num
   };
 }
 
-/** One that never gets as far as a connection. */
-export function failedCall(order: CliOrder, why: ConnectFailure): CliCall {
-  return { ...newCall(order, null, 0), ended: why };
+/** Returns a call that failed before it had a connection. */
+export function failedCall(request: CliOrder, reason: ConnectFailure): CliCall {
+  return { ...createCall(request, null, 0), ended: reason };
 }
 
-/** Calls it from a command line; what comes of it is noted in the call. */
-export function callCli(host: Host, order: CliOrder): CliCall {
-  const address = host.resolve(order.host);
-  if (address === null) return failedCall(order, 'unresolvable');
-  return newCall(order, host.connect(address, order.port), host.nowUs + order.patienceUs);
+/** Starts redis-cli. The returned call collects the replies as the simulation runs. */
+export function callCli(host: Host, request: CliOrder): CliCall {
+  const address = host.resolve(request.host);
+  if (address === null) return failedCall(request, 'unresolvable');
+  return createCall(request, host.connect(address, request.port), host.nowUs + request.patienceUs);
 }
 
-/** The connection stands. */
+/**
+ * Sends AUTH and SELECT if needed, otherwise the first command. Called once the connection is established.
+ */
 export function greet(call: CliCall, host: Host): void {
   const { user, password, database } = call.order;
   call.greetings = authenticate(host, call.connection!, password, user);
@@ -89,30 +93,36 @@ function sendNext(call: CliCall, host: Host): void {
   const words = repeat < 0 ? commands[0] : commands[Math.floor(sent / repeat)];
   call.nextUs = Number.POSITIVE_INFINITY;
   if (words === undefined) {
-    hangUp(call, host, 'done');
+    endCall(call, host, 'done');
     return;
   }
   call.exchanges.push({ words, sentUs: host.nowUs, answeredUs: null, answers: [] });
   host.send(call.connection!, requestOf(words));
 }
 
-/** INFO is for a person here, and DEBUG is refused unless the configuration allows it. */
+/**
+ * Parses a command. INFO requests the full text, for a human reader; DEBUG is sent unparsed, so the server
+ * refuses it unless its configuration allows it.
+ */
 function requestOf(words: readonly string[]): Request {
   const request = parseRequest(words);
   if (request.kind === 'INFO') return { ...request, inFull: true };
   return request.kind.startsWith('DEBUG') ? { kind: 'UNKNOWN', words } : request;
 }
 
-function hangUp(call: CliCall, host: Host, why: CliEnd): void {
-  call.ended = why;
+function endCall(call: CliCall, host: Host, reason: CliEnd): void {
+  call.ended = reason;
   host.close(call.connection!);
 }
 
-/** Whoever subscribes reads on. */
-const ENDLESS = /^([ps]?subscribe|monitor)$/i;
+/** Commands after which redis-cli keeps reading replies. */
+const STREAMING_COMMANDS = /^([ps]?subscribe|monitor)$/i;
 
-/** Requests travel typed: which words a server does not know is told by those that were typed. */
-function asTyped(message: Message, words: readonly string[]): Message {
+/**
+ * Rewrites an "unknown command" error to quote the arguments as the user typed them, because the server sees
+ * only the parsed request.
+ */
+function withTypedArgs(message: Message, words: readonly string[]): Message {
   const isUnknown = message.kind === 'error' && message.text.startsWith(UNKNOWN_COMMAND);
   return isUnknown ? unknownCommand({ kind: 'UNKNOWN', words }) : message;
 }
@@ -125,18 +135,18 @@ export function takeAnswer(call: CliCall, host: Host, message: Message): void {
   }
   const exchange = call.exchanges.at(-1)!;
   exchange.answeredUs ??= host.nowUs;
-  exchange.answers.push(asTyped(message, exchange.words));
-  if (ENDLESS.test(exchange.words[0] ?? '') && message.kind !== 'error') return;
+  exchange.answers.push(withTypedArgs(message, exchange.words));
+  if (STREAMING_COMMANDS.test(exchange.words[0] ?? '') && message.kind !== 'error') return;
   if (call.order.intervalUs > 0) call.nextUs = host.nowUs + call.order.intervalUs;
   else sendNext(call, host);
 }
 
-/** When it has to be looked at again. */
+/** Returns the time of the call's next command or timeout. */
 export function cliDueUs({ nextUs, giveUpUs }: CliCall): number {
   return Math.min(nextUs, giveUpUs);
 }
 
 export function goOn(call: CliCall, host: Host): void {
-  if (call.giveUpUs <= host.nowUs) hangUp(call, host, 'interrupted');
+  if (call.giveUpUs <= host.nowUs) endCall(call, host, 'interrupted');
   else if (call.nextUs <= host.nowUs) sendNext(call, host);
 }

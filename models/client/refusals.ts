@@ -1,7 +1,10 @@
-/** What a client was refused, by kind. */
+/** Counts a client's failed commands (`refused` in the run result) by error kind. */
 import type { ConnectFailure, Host } from '../process.ts';
 
-/** Refusals of one kind: how many, when first and last (monotonic time in microseconds). */
+/**
+ * The failures of one error kind: their count and the times of the first and last (monotonic, in
+ * microseconds).
+ */
 export interface Refusals {
   readonly kind: string;
   count: number;
@@ -9,10 +12,13 @@ export interface Refusals {
   lastUs: number;
 }
 
-/** A refusal that has no Redis error text: what the client itself saw. NOREPLICA: nobody to read from. */
+/**
+ * An error that the client detects itself, as opposed to a Redis error reply. NOREPLICA: no node to read from
+ * was found.
+ */
 export type OwnRefusal = 'NOMASTER' | 'NOREPLICA' | 'TIMEOUT' | 'CLOSED' | 'REFUSED' | 'UNREACHABLE';
 
-/** What a client calls a connection that could not be made. */
+/** The client's error kind for each reason why a connection attempt can fail. */
 export const CONNECT_FAILURES: Record<ConnectFailure, OwnRefusal> = {
   refused: 'REFUSED',
   'timed-out': 'TIMEOUT',
@@ -20,7 +26,7 @@ export const CONNECT_FAILURES: Record<ConnectFailure, OwnRefusal> = {
   unresolvable: 'UNREACHABLE',
 };
 
-/** Counts one refusal, now. */
+/** Counts one failure at the current time. */
 export function countRefusal(refused: Refusals[], host: Host, kind: OwnRefusal | string): void {
   const refusals = refused.find((known) => known.kind === kind);
   if (refusals === undefined) {
@@ -31,7 +37,7 @@ export function countRefusal(refused: Refusals[], host: Host, kind: OwnRefusal |
   }
 }
 
-/** Errors are told apart by their first word, as clients do. */
+/** Returns the first word of a Redis error, by which clients tell errors apart. */
 export function errorKind(text: string): string {
   const end = text.indexOf(' ');
   return end < 0 ? text : text.slice(0, end);

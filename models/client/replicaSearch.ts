@@ -1,7 +1,7 @@
 /**
- * How a client finds a replica to read from, as common client libraries do: the first sentinel that answers names the
- * replicas and the master; replicas that are down or disconnected are left out, the others tried from a drawn one on, the
- * master last. ROLE is not checked.
+ * How the generic client finds a replica to read from, following common client libraries. The first Sentinel
+ * that answers reports the replicas and the master. Replicas that are down or disconnected are skipped, the
+ * others are tried from a random starting index, and the master is tried last. ROLE is not checked.
  */
 import type { Reply, Request } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -26,8 +26,8 @@ function askSentinel(searcher: Searcher, host: Host, sentinel: number): void {
   }
   const connection = host.connect(ip, target.port);
   const skipReplies = authenticate(host, connection, target.password, target.user);
-  host.send(connection, question('REPLICAS', searcher));
-  host.send(connection, question('GET-MASTER-ADDR-BY-NAME', searcher));
+  host.send(connection, sentinelQuery('REPLICAS', searcher));
+  host.send(connection, sentinelQuery('GET-MASTER-ADDR-BY-NAME', searcher));
   searcher.search = {
     sentinel,
     step: 'asking',
@@ -35,19 +35,22 @@ function askSentinel(searcher: Searcher, host: Host, sentinel: number): void {
     skipReplies,
     replicas: [],
     candidates: [],
-    deadlineUs: deadline(searcher, host),
+    deadlineUs: searchDeadlineUs(searcher, host),
   };
 }
 
-function question(word: string, { masterName }: Searcher): Request {
-  return { kind: 'SENTINEL', words: [word, masterName] };
+function sentinelQuery(subcommand: string, { masterName }: Searcher): Request {
+  return { kind: 'SENTINEL', words: [subcommand, masterName] };
 }
 
-function deadline({ timer }: Searcher, host: Host): number {
+function searchDeadlineUs({ timer }: Searcher, host: Host): number {
   return host.nowUs + DISCOVERY_TIMEOUT_US + drawBelow(timer, TIMEOUT_LATENESS_US);
 }
 
-/** The sentinel, or the node that is tried, is of no use. The search is null when nobody is left. */
+/**
+ * Gives up on the current Sentinel or candidate node and tries the next. Sets `searcher.search` to null if
+ * none is left.
+ */
 export function searchNext(searcher: Searcher, host: Host): void {
   const search = searcher.search!;
   host.close(search.connection);
@@ -55,7 +58,7 @@ export function searchNext(searcher: Searcher, host: Host): void {
   else tryCandidate(searcher, host, search);
 }
 
-/** A reply of the sentinel that is asked. */
+/** Handles a reply from the queried Sentinel. */
 export function onSearchReply(searcher: Searcher, host: Host, reply: Reply): void {
   const search = searcher.search!;
   if (search.skipReplies > 0) {
@@ -66,7 +69,7 @@ export function onSearchReply(searcher: Searcher, host: Host, reply: Reply): voi
     search.replicas.push(...usableReplicas(reply));
   } else {
     host.close(search.connection);
-    search.candidates = [...rotated(searcher, search.replicas), ...masterOf(reply)];
+    search.candidates = [...rotateRandomly(searcher, search.replicas), ...masterOf(reply)];
     tryCandidate(searcher, host, search);
   }
 }
@@ -82,28 +85,31 @@ function tryCandidate(searcher: Searcher, host: Host, search: ReplicaSearch): vo
   }
   search.step = 'connecting';
   search.connection = host.connect(address, candidate.port);
-  search.deadlineUs = deadline(searcher, host);
+  search.deadlineUs = searchDeadlineUs(searcher, host);
   searcher.search = search;
 }
 
-function rotated({ choice }: Searcher, replicas: readonly Candidate[]): Candidate[] {
+function rotateRandomly({ choice }: Searcher, replicas: readonly Candidate[]): Candidate[] {
   if (replicas.length < 2) return [...replicas];
   const first = drawBelow(choice, replicas.length);
   return [...replicas.slice(first), ...replicas.slice(0, first)];
 }
 
-/** The list of replicas holds maps; the master's address is two texts, or null. */
+/**
+ * Tells the two replies apart: the replica list contains maps, while the master's address is two strings or
+ * null.
+ */
 function isListOfMaps(reply: Reply): boolean {
   if (reply.kind !== 'array' || reply.items === null) return false;
   return reply.items[0]?.kind !== 'bulk';
 }
 
-const UNUSABLE = ['s_down', 'o_down', 'disconnected'];
+const UNUSABLE_FLAGS = ['s_down', 'o_down', 'disconnected'];
 
 function usableReplicas(reply: Reply): Candidate[] {
   return itemsOf(reply).flatMap((item) => {
     const flags = wordBehind(item, 'flags').split(',');
-    if (UNUSABLE.some((flag) => flags.includes(flag))) return [];
+    if (UNUSABLE_FLAGS.some((flag) => flags.includes(flag))) return [];
     return [{ host: wordBehind(item, 'ip'), port: Number(wordBehind(item, 'port')) }];
   });
 }

@@ -1,15 +1,18 @@
-/** A client's state: one write at a time, every so often, each acknowledged write remembered. */
+/**
+ * The configuration and state of the generic client, which sends one write at a time at a fixed interval and
+ * records every acknowledgement.
+ */
 import type { Request } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { drawFrom, type RandomStream, type Range } from '../random.ts';
 import type { Refusals } from './refusals.ts';
 import { type Received, receivedBy, type Task, wantedBy } from './tasks.ts';
 
-/** A sentinel as the client knows it. */
+/** A Sentinel's address and credentials, as configured in a client. */
 export interface SentinelAddress {
   readonly host: string;
   readonly port: number;
-  /** Null: none is given. */
+  /** Null if no user name is configured. */
   readonly user: string | null;
   readonly password: string | null;
 }
@@ -17,61 +20,64 @@ export interface SentinelAddress {
 export interface ClientSpec {
   readonly name: string;
   readonly masterName: string;
-  /** Asked in this order; empty for a direct client. */
+  /** The Sentinels, in the order in which they are asked. Empty for a direct client. */
   readonly sentinels: readonly SentinelAddress[];
-  /** The one node that a direct client talks to. */
+  /** The fixed node of a direct client. Null for a client that discovers the master. */
   readonly direct: { readonly host: string; readonly port: number } | null;
   readonly rediscover: 'on-error' | 'always';
-  /** What it does every `writeUs`. */
+  /** The command that the client sends every `writeUs`. */
   readonly task: Task;
-  /** Time between the starts of two writes, in microseconds; null: it does not write. */
+  /** The interval between the starts of two writes. Null if the client does not write. */
   readonly writeUs: number | null;
-  /** Reply time-out in microseconds, or null. */
+  /** The reply timeout. Null if the client waits forever. */
   readonly timeoutUs: number | null;
   readonly subscribe: boolean;
   readonly user: string | null;
   readonly password: string | null;
-  /** Draws the start within the first interval, so that clients do not write in step. */
+  /** The delay before the first write, random within one interval so that clients do not write in step. */
   readonly firstWriteUs: number;
-  /** Time between the starts of two reads, and before the first one, in microseconds; null: it does not read. */
+  /**
+   * The interval between the starts of two reads, and the delay before the first. Null if the client does not
+   * read.
+   */
   readonly reads: { readonly everyUs: number; readonly firstUs: number } | null;
 }
 
-/** A search for the master. */
+/** A running search for the master. */
 export interface Discovery {
-  /** Which of the client's sentinels is asked. */
+  /** The index of the queried Sentinel. */
   sentinel: number;
   step: 'asking' | 'checking';
   connection: ConnectionId;
-  /** Address and port of the node that is checked, with a colon. */
+  /** The `address:port` of the node whose role is being checked. */
   address: string;
-  /** Replies to skip on the node's connection: those to AUTH. */
+  /** The number of AUTH replies still to skip on the node's connection. */
   skipReplies: number;
   deadlineUs: number;
 }
 
-/** An address that a sentinel has named. */
+/** An address that a Sentinel has reported. */
 export interface Candidate {
   readonly host: string;
   readonly port: number;
 }
 
-/** A search for a replica to read from. */
+/** A running search for a replica to read from. */
 export interface ReplicaSearch {
-  /** Which of the client's sentinels is asked. */
+  /** The index of the queried Sentinel. */
   sentinel: number;
   step: 'asking' | 'connecting';
   connection: ConnectionId;
-  /** Replies to skip: those to AUTH. */
+  /** The number of AUTH replies still to skip. */
   skipReplies: number;
-  /** What the sentinel has named so far. */
+  /** The usable replicas that the Sentinel has reported. */
   readonly replicas: Candidate[];
-  /** Those that are still to be tried. */
+  /** The nodes still to try, in order. */
   candidates: Candidate[];
   deadlineUs: number;
 }
 
-/** What a search needs of its client. */
+/** The part of a client's state that a replica search uses. */
 export interface Searcher {
   readonly masterName: string;
   readonly sentinels: readonly SentinelAddress[];
@@ -80,36 +86,36 @@ export interface Searcher {
   search: ReplicaSearch | null;
 }
 
-/** What reads, beside the writes. */
+/** The state of a client's reads, which run alongside its writes. */
 export interface Reader extends Searcher {
   readonly readUs: number;
   readonly timerLatenessUs: number;
-  /** 0: there is none. */
+  /** The read connection; 0 if there is none. */
   connection: ConnectionId;
-  /** Replies to skip on it: those to AUTH. */
+  /** The number of AUTH replies still to skip on the read connection. */
   skipReplies: number;
-  /** A read is under way, or somebody to read from is looked for. */
+  /** True during a read or a replica search. */
   busy: boolean;
   replyDeadlineUs: number;
   nextReadUs: number;
 }
 
-/** What every client that writes keeps of its writes. */
+/** The record of commands and their results that both the generic client and the library models keep. */
 export interface WriteRecord {
   readonly name: string;
   readonly task: Task;
-  /** Null: it does not write. */
+  /** The interval between writes. Null if the client does not write. */
   readonly writeUs: number | null;
-  /** Address and port of the data connection's node, with a colon. */
+  /** The `address:port` of the node on the data connection. */
   connectedTo: string;
-  /** Number of the write under way, or of the next one. */
+  /** The sequence number of the current write, or of the next one. */
   sequence: number;
   readonly ackedSequences: number[];
   readonly ackedAtUs: number[];
-  /** {@link connectedTo} of each acknowledgement. */
+  /** The value of {@link connectedTo} at each acknowledgement. */
   readonly ackedBy: string[];
   readonly refused: Refusals[];
-  /** Null: it waits for nothing that others have written. */
+  /** The reads, jobs or messages received. Null if the client only writes. */
   readonly received: Received | null;
 }
 
@@ -120,36 +126,36 @@ export interface ClientState extends WriteRecord {
   readonly timeoutUs: number | null;
   readonly user: string | null;
   readonly password: string | null;
-  /** The data connection, 0 when there is none. */
+  /** The data connection; 0 if there is none. */
   connection: ConnectionId;
-  /** Replies to skip on the data connection: those to AUTH. */
+  /** The number of AUTH replies still to skip on the data connection. */
   skipReplies: number;
   discovery: Discovery | null;
-  /** One for each sentinel, kept open between discoveries; 0: to be made. */
+  /** One connection per Sentinel, kept open between discoveries; 0 if not connected. */
   readonly sentinelConnections: ConnectionId[];
-  /** Replies to AUTH that are still to come on them. */
+  /** The number of outstanding AUTH replies on each Sentinel connection. */
   readonly sentinelGreetings: number[];
-  /** What is asked of a sentinel. */
+  /** The GET-MASTER-ADDR-BY-NAME request sent to Sentinels. */
   readonly question: Request;
-  /** The write under way started then; -1: none is under way. */
+  /** The start time of the current write; -1 if there is none. */
   startedUs: number;
-  /** The write was sent and its reply is awaited. */
+  /** True after the write is sent and until its reply arrives. */
   awaitingReply: boolean;
   replyDeadlineUs: number;
   nextWriteUs: number;
-  /** Connections that listen for +switch-master, one a sentinel; 0: to be made. */
+  /** One +switch-master subscription per Sentinel; 0 if not connected. */
   readonly subscriptions: ConnectionId[];
   resubscribeUs: number;
   readonly timer: RandomStream;
-  /** This program's timers fire at most this late. */
+  /** The maximum delay with which this client's timers fire. */
   readonly timerLatenessUs: number;
   /** Null for a client that does not read. */
   readonly reader: Reader | null;
 }
 
 /**
- * How late the timers of a program fire at most differs from run to run: recorded clients that write every 20 ms do so every 20.15 to
- * 20.55 ms.
+ * The range from which a client's maximum timer delay is drawn. It varies between runs: recorded clients with
+ * a 20 ms interval wrote every 20.15 to 20.55 ms.
  */
 export const TIMER_LATENESS_US: Range = { min: 300, max: 1100 };
 
@@ -191,26 +197,31 @@ export function createClientState(spec: ClientSpec, host: Host, reader: Reader |
   };
 }
 
-/** Keys that runs have written, by client: other runs write the same ones, and V8 hashes a text once. */
-const knownKeys = new Map<string, string[]>();
-/** Of each client, so that long runs do not fill the memory. */
-const MAX_KNOWN_KEYS = 10_000;
+/**
+ * A cache of write keys by client name. Runs reuse the same keys, and V8 then hashes each string only once.
+ */
+const keyCache = new Map<string, string[]>();
+/** The cache limit per client, so that long runs do not exhaust memory. */
+const MAX_CACHED_KEYS = 10_000;
 
-let asked = { client: '', keys: [] as string[] };
+let lastLookup = { client: '', keys: [] as string[] };
 
-/** Mostly of the one that was asked for before. */
-function knownKeysOf(client: string): string[] {
-  if (asked.client === client) return asked.keys;
-  const keys = knownKeys.get(client) ?? [];
-  knownKeys.set(client, keys);
-  asked = { client, keys };
+/** Returns a client's cached keys, with a fast path for the client of the previous call. */
+function cachedKeysOf(client: string): string[] {
+  if (lastLookup.client === client) return lastLookup.keys;
+  const keys = keyCache.get(client) ?? [];
+  keyCache.set(client, keys);
+  lastLookup = { client, keys };
   return keys;
 }
 
-/** The key of a client's write; every write has its own, so that each can be followed to the end. */
+/**
+ * Returns the key of a client's write. Every write has its own key, so that it can be checked for loss at the
+ * end.
+ */
 export function writeKey(client: string, sequence: number): string {
-  const known = knownKeysOf(client);
-  const key = known[sequence] ?? `${client}:${sequence}`;
-  if (sequence < MAX_KNOWN_KEYS) known[sequence] = key;
+  const cached = cachedKeysOf(client);
+  const key = cached[sequence] ?? `${client}:${sequence}`;
+  if (sequence < MAX_CACHED_KEYS) cached[sequence] = key;
   return key;
 }

@@ -1,12 +1,15 @@
-/** A client that listens: it drops its data connection when any sentinel announces +switch-master (R-CLI-2). */
+/**
+ * The +switch-master subscription of the generic client, which drops its data connection when any Sentinel
+ * publishes that event (R-CLI-2).
+ */
 import type { ConnectionId, Host } from '../process.ts';
 import { authenticate } from './authenticate.ts';
 import type { ClientState } from './state.ts';
 
-/** Time after which a lost subscription is made again. */
+/** The delay before a lost subscription is reopened. */
 const RESUBSCRIBE_US = 1_000_000;
 
-/** Makes the subscriptions that are missing. */
+/** Subscribes at every Sentinel that has no subscription yet. */
 export function subscribe(state: ClientState, host: Host): void {
   state.resubscribeUs = Number.POSITIVE_INFINITY;
   state.sentinels.forEach((sentinel, index) => {
@@ -34,7 +37,7 @@ export function onSubscriptionLost(state: ClientState, host: Host, connection: C
   state.resubscribeUs = host.nowUs + RESUBSCRIBE_US;
 }
 
-/** The idle data connection is dropped at once; one with a write under way is left to its reply. */
+/** Closes an idle data connection immediately. One with a write in flight stays open for the reply. */
 export function onSwitchAnnounced(state: ClientState, host: Host): void {
   if (state.connection === 0 || state.awaitingReply) return;
   host.close(state.connection);

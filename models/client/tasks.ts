@@ -1,4 +1,6 @@
-/** What an application does again and again: a row for each command. */
+/**
+ * The commands that a simulated application can repeat, with how to build each request and read its reply.
+ */
 import type { Message, Request } from '../commands.ts';
 import type { Host } from '../process.ts';
 
@@ -6,24 +8,24 @@ export type TaskCommand = 'SET' | 'GET' | 'RPUSH' | 'BLPOP' | 'PUBLISH' | 'SUBSC
 
 export interface Task {
   readonly command: TaskCommand;
-  /** The queue or the channel; empty for keys of its own. */
+  /** The queue or channel name. Empty for SET and GET, which use the client's own keys. */
   readonly name: string;
-  /** Only for BLPOP, which then gives up by itself; 0: never. */
+  /** The server-side timeout of BLPOP; 0 blocks forever. Unused by other commands. */
   readonly timeoutMs: number;
 }
 
-/** What comes to an application that waits for something. */
+/** The kind of data that a consuming client receives. */
 export type Wanted = 'read' | 'job' | 'message';
 
-interface Row {
-  /** Null: it writes. */
+interface CommandDefinition {
+  /** The kind of data that the command receives. Null for a write command. */
   readonly wants: Wanted | null;
   request(task: Task, key: string): Request;
-  /** The text that this brings; null: nothing. */
+  /** Extracts the received value from a message. Null if the message carries none. */
   textIn?(task: Task, message: Message): string | null;
 }
 
-const ROWS: Readonly<Record<TaskCommand, Row>> = {
+const COMMANDS: Readonly<Record<TaskCommand, CommandDefinition>> = {
   SET: { wants: null, request: (_, key) => ({ kind: 'SET', key, value: key }) },
   GET: {
     wants: 'read',
@@ -53,20 +55,20 @@ const ROWS: Readonly<Record<TaskCommand, Row>> = {
 
 export const SET: Task = { command: 'SET', name: '', timeoutMs: 0 };
 
-/** The request with this number, which names what it writes. */
+/** Builds the task's request. `key` identifies the write and is also the written value. */
 export function requestOf(task: Task, key: string): Request {
-  return ROWS[task.command].request(task, key);
+  return COMMANDS[task.command].request(task, key);
 }
 
 export function wantedBy({ command }: Task): Wanted | null {
-  return ROWS[command].wants;
+  return COMMANDS[command].wants;
 }
 
-/** What has come, and when. */
+/** The data that a client has received, with arrival times. */
 export interface Received {
   readonly wanted: Wanted;
   readonly atUs: number[];
-  /** Jobs and messages by their texts, which name the client that sent them and the number. */
+  /** The payloads of jobs and messages, each of which names the sending client and its sequence number. */
   readonly texts: string[];
 }
 
@@ -74,14 +76,14 @@ export function receivedBy(wanted: Wanted | null): Received | null {
   return wanted === null ? null : { wanted, atUs: [], texts: [] };
 }
 
-/** Notes what a message brings; false: nothing that the application wants. */
+/** Records the value in a message. Returns false if the message carries no value for this task. */
 export function receive(task: Task, received: Received, host: Host, message: Message): boolean {
-  const text = ROWS[task.command].textIn?.(task, message) ?? null;
+  const text = COMMANDS[task.command].textIn?.(task, message) ?? null;
   if (text === null) return false;
   received.atUs.push(host.nowUs);
   if (received.wanted !== 'read') received.texts.push(text);
   return true;
 }
 
-/** How soon an application tries again that waits for something and was told of a failure. */
+/** The delay before a consuming application (BLPOP, SUBSCRIBE) retries after an error. */
 export const RETRY_US = 100_000;

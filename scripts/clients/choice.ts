@@ -1,30 +1,33 @@
-/** Which of the options that were tried are worth their price. */
+/** Picks the recommended options for each client library from those that were simulated. */
 import { CONFIGURATIONS, type Configuration, PLAIN } from './configurations.ts';
 import { CLUSTER, FAULT_NAMES } from './faults.ts';
 import type { Table } from './measure.ts';
 
-/** Sharper options have to save so much, over all faults. */
-const WORTH_MS = 1000;
+/**
+ * A later, more aggressive set of options is preferred only if it saves more than this much downtime over all
+ * faults.
+ */
+const MIN_SAVING_MS = 1000;
 
-/** Over all faults; a lost write counts as the time in which it was written. */
-function harmMs(table: Table, { client }: Configuration): number {
-  const outcomes = FAULT_NAMES.map((name) => table[name].outcomes.get(client)!);
+/** The total downtime over all faults. Each lost write counts as one write interval. */
+function totalCostMs(results: Table, { client }: Configuration): number {
+  const outcomes = FAULT_NAMES.map((name) => results[name].outcomes.get(client)!);
   return outcomes.reduce((sum, { waitMs, lost }) => sum + waitMs + lost * CLUSTER.writeMs, 0);
 }
 
 export interface Chosen {
   readonly plain: Configuration;
-  /** Null: no options that were tried help. */
+  /** The recommended configuration. Null if none of the simulated options help. */
   readonly mended: Configuration | null;
 }
 
-/** Those with the worst defaults first. */
-export function choose(table: Table): readonly Chosen[] {
-  const plain = PLAIN.toSorted((one, other) => harmMs(table, other) - harmMs(table, one));
-  return plain.map((first) => {
+/** Returns a recommendation for each library, starting with the library whose defaults perform worst. */
+export function choose(results: Table): readonly Chosen[] {
+  const byCost = PLAIN.toSorted((one, other) => totalCostMs(results, other) - totalCostMs(results, one));
+  return byCost.map((first) => {
     const all = CONFIGURATIONS.filter(({ library }) => library === first.library);
     const best = all.reduce((one, next) =>
-      harmMs(table, next) < harmMs(table, one) - WORTH_MS ? next : one,
+      totalCostMs(results, next) < totalCostMs(results, one) - MIN_SAVING_MS ? next : one,
     );
     return { plain: first, mended: best === first ? null : best };
   });

@@ -1,27 +1,30 @@
-/** Each library as it comes, and with the options that are worth trying. */
+/**
+ * The client configurations of docs/clients.md: each library with its defaults and with each candidate set of
+ * options.
+ */
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
 import { MENDS } from '../../src/domain/clients/mends.ts';
 
 export type Options = Readonly<Record<string, unknown>>;
 
 export interface Configuration {
-  /** Its name in the runs. */
+  /** The client's name in the simulated scenarios. */
   readonly client: string;
   readonly library: string;
   readonly version: string;
-  /** None: as the library comes. */
+  /** Empty for the library's defaults. */
   readonly options: Options;
 }
 
 export const CONFIGURATIONS: readonly Configuration[] = Object.keys(LIBRARIES).flatMap((library) => {
   const { version } = findLibrary(library)!;
-  return [{}, ...(MENDS[library] ?? [])].map((options, place) => ({
-    client: `${library}-${place}`,
+  return [{}, ...(MENDS[library] ?? [])].map((options, index) => ({
+    client: `${library}-${index}`,
     library,
     version,
     options,
   }));
 });
 
-/** Each library as it comes. */
+/** Each library with its default options. */
 export const PLAIN = CONFIGURATIONS.filter(({ options }) => Object.keys(options).length === 0);

@@ -1,4 +1,7 @@
-/** What happens to the cluster of docs/clients.md, and the scenario of each: one run has all configurations side by side. */
+/**
+ * The faults of docs/clients.md and the scenario for each. One run simulates all client configurations side
+ * by side.
+ */
 
 import type { Scenario, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import {
@@ -17,10 +20,13 @@ import type { Configuration } from './configurations.ts';
 
 export const CLUSTER = { downAfterSec: 5, failoverTimeoutSec: 10, writeMs: 20 };
 
-const HANG_SEC = 40;
+const PAUSE_SEC = 40;
 const UNREACHABLE_SEC = 60;
-/** Recorded, and simulated. */
-const VANISHED_SEC = 107;
+/**
+ * The outage of a client without timeouts when packets are silently dropped for 60 s, both recorded and
+ * simulated.
+ */
+const BLACKHOLE_OUTAGE_SEC = 107;
 const RESTART_SEC = 10;
 const LOSS = { percent: 5, sec: 30 };
 
@@ -29,16 +35,16 @@ const SENTINELS = ['s1', 's2', 's3'];
 const NODES = [...SERVERS, ...SENTINELS];
 
 export interface Fault {
-  /** The head of its column. */
+  /** The heading of the fault's table column. */
   readonly title: string;
   readonly meaning: string;
-  /** Somebody else takes over, and the old master is of no use to anybody. */
+  /** True if the master becomes unusable and a replica is promoted. */
   readonly isDeath: boolean;
   readonly durationSec: number;
-  /** Where a run is long; `writeMs` of the cluster otherwise. */
+  /** A longer write interval for long runs. Defaults to `CLUSTER.writeMs`. */
   readonly writeMs?: number;
   readonly timeline: readonly TimelineEntry[];
-  /** In test/conformance/fixtures. */
+  /** The names of recordings of this fault in test/conformance/fixtures. */
   readonly recordings?: readonly string[];
 }
 
@@ -52,16 +58,16 @@ export const FAULTS = {
     recordings: ['clients-crash', 'go-redis-crash', 'lettuce-crash'],
   },
   hang: {
-    title: `hang of ${HANG_SEC} s`,
-    meaning: `The process of the master is stopped for ${HANG_SEC} s, as by a disk that does not answer or a paused virtual machine; its connections stay.`,
+    title: `hang of ${PAUSE_SEC} s`,
+    meaning: `The process of the master is stopped for ${PAUSE_SEC} s, as by a disk that does not answer or a paused virtual machine; its connections stay.`,
     isDeath: true,
-    durationSec: HANG_SEC + 25,
-    timeline: during(pause(['r1']), 0, HANG_SEC * SECOND_US),
+    durationSec: PAUSE_SEC + 25,
+    timeline: during(pause(['r1']), 0, PAUSE_SEC * SECOND_US),
     recordings: ['clients-freeze', 'go-redis-freeze', 'lettuce-freeze'],
   },
   unreachable: {
     title: `unreachable for ${UNREACHABLE_SEC} s`,
-    meaning: `The machine of the master loses its network for ${UNREACHABLE_SEC} s. Where packets just vanish on the way, as behind a firewall, who has no time-out waits for ${VANISHED_SEC} s: the kernel repeats less and less often what was not acknowledged.`,
+    meaning: `The machine of the master loses its network for ${UNREACHABLE_SEC} s. Where packets just vanish on the way, as behind a firewall, who has no time-out waits for ${BLACKHOLE_OUTAGE_SEC} s: the kernel repeats less and less often what was not acknowledged.`,
     isDeath: true,
     durationSec: UNREACHABLE_SEC + 25,
     timeline: during(isolate(['r1']), 0, UNREACHABLE_SEC * SECOND_US),
@@ -102,7 +108,7 @@ export const FAULTS = {
 export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as FaultName[];
 
-/** `serverLines`: in the redis.conf of each server. */
+/** Builds the scenario for a fault. `serverLines` are added to every server's redis.conf. */
 export function scenarioOf(
   name: FaultName,
   configurations: readonly Configuration[],

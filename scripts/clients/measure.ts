@@ -1,4 +1,6 @@
-/** What each configuration sees of each fault: medians over seeds. */
+/**
+ * Measures the downtime and lost writes of each client configuration under each fault, as medians over seeds.
+ */
 import { figuresOf } from '../../src/domain/metrics/figures.ts';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
@@ -11,14 +13,14 @@ export const SEEDS = 11;
 export interface Outcome {
   /** The longest time without an acknowledged write. */
   readonly waitMs: number;
-  /** Acknowledged writes that the master does not have at the end. */
+  /** The number of acknowledged writes that the master lacks at the end. */
   readonly lost: number;
 }
 
 export interface Measured {
-  /** From the fault to the first Sentinel that names the new master; null: nobody takes over. */
+  /** The time from the fault until the first Sentinel reports the new master. Null if no failover happens. */
   readonly switchMs: number | null;
-  /** By the name of the client. */
+  /** The outcomes by client name. */
   readonly outcomes: ReadonlyMap<string, Outcome>;
 }
 
@@ -40,10 +42,10 @@ export function measure(
     return { clients: document.clients, switchMs: figuresOf(document).switch };
   });
   const switches = runs.flatMap(({ switchMs }) => (switchMs === null ? [] : [switchMs]));
-  const outcomes = configurations.map(({ client }, place) => {
-    const each = runs.map(({ clients }) => clients[place]!);
-    const seen = each.map((run) => ({ waitMs: downtimeMs([run]), lost: run.lost!.count }));
-    return [client, medianOutcome(seen)] as const;
+  const outcomes = configurations.map(({ client }, index) => {
+    const clientRuns = runs.map(({ clients }) => clients[index]!);
+    const perSeed = clientRuns.map((run) => ({ waitMs: downtimeMs([run]), lost: run.lost!.count }));
+    return [client, medianOutcome(perSeed)] as const;
   });
   return { switchMs: switches.length === 0 ? null : median(switches), outcomes: new Map(outcomes) };
 }

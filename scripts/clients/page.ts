@@ -1,4 +1,6 @@
-/** The text of docs/clients.md. Every figure in it comes from runs, recordings or the scenarios that were played. */
+/**
+ * Renders docs/clients.md. Every figure in it comes from simulations, recordings or the scenario definitions.
+ */
 import { writtenOptions } from '../../src/domain/clients/writing.ts';
 import { between, list, roughly, setting } from '../../src/util/text/numbers.ts';
 import { type Chosen, choose } from './choice.ts';
@@ -8,15 +10,15 @@ import { type Measured, type Outcome, SEEDS, type Table } from './measure.ts';
 import { recordedOutcome } from './recorded.ts';
 import { pathsOf, writingOf } from './writing.ts';
 
-/** What `min-replicas-to-write` changes, on servers that have it. */
+/** The server setting whose effect the page shows in a separate table. */
 export const GUARD = 'min-replicas-to-write 1';
 export const GUARDED = ['hang', 'planned'] as const satisfies readonly FaultName[];
 export type Guarded = Readonly<Record<(typeof GUARDED)[number], Measured>>;
 
-const DEATHS = FAULT_NAMES.filter((name) => FAULTS[name].isDeath);
+const MASTER_FAILURES = FAULT_NAMES.filter((name) => FAULTS[name].isDeath);
 
-/** A client that waits for so many times as long as Sentinel needed has stayed with the dead master. */
-const STAYS = 3;
+/** A client counts as stuck on the dead master if its outage exceeds the failover time by this factor. */
+const STUCK_FACTOR = 3;
 
 const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
 
@@ -28,62 +30,62 @@ const nameOf = ({ library, version }: Configuration) => `${library} ${version}`;
 export const linkOf = (configuration: Configuration) =>
   `[${nameOf(configuration)}](#${configuration.library})`;
 
-/** Gaps of up to 0.3 s are not told apart from none. */
-const SHORTEST_GAP_MS = 300;
+/** Gaps shorter than this are shown as "none". */
+const MIN_GAP_MS = 300;
 const MINUTES_FROM_MS = 120_000;
 
 function waitText(waitMs: number): string {
-  if (waitMs < SHORTEST_GAP_MS) return 'none';
+  if (waitMs < MIN_GAP_MS) return 'none';
   return waitMs < MINUTES_FROM_MS ? roughly(waitMs) : `${Math.round(waitMs / 60_000)} min`;
 }
 
 export const outcomeText = ({ waitMs, lost }: Outcome) =>
   lost === 0 ? waitText(waitMs) : `${waitText(waitMs)}, ${lost} lost`;
 
-function longestWaitMs(table: Table, { client }: Configuration): number {
-  return Math.max(...DEATHS.map((fault) => table[fault].outcomes.get(client)!.waitMs));
+function longestWaitMs(results: Table, { client }: Configuration): number {
+  return Math.max(...MASTER_FAILURES.map((fault) => results[fault].outcomes.get(client)!.waitMs));
 }
 
-// --- Who stays with a dead master -------------------------------------------------------------------------------
+// --- Summary: libraries that stay on a dead master --------------------------------------------------------------
 
-const stays = (table: Table, fault: FaultName, { waitMs }: Outcome) =>
-  FAULTS[fault].isDeath && waitMs > STAYS * table[fault].switchMs!;
+const isStuck = (results: Table, fault: FaultName, { waitMs }: Outcome) =>
+  FAULTS[fault].isDeath && waitMs > STUCK_FACTOR * results[fault].switchMs!;
 
 const code = (text: string) => `\`${text}\``;
 
-function mends(table: Table, chosen: readonly Chosen[]): string {
+function recommendationTable(results: Table, recommendations: readonly Chosen[]): string {
   const head = [
     'after the death of a master',
     'the longest wait as it comes',
     'what mends it',
     'the longest wait then',
   ];
-  const rows = chosen.map(({ plain, mended }) => [
+  const rows = recommendations.map(({ plain, mended }) => [
     linkOf(plain),
-    waitText(longestWaitMs(table, plain)),
-    mended === null ? unmended(table, plain) : briefly(mended),
-    waitText(longestWaitMs(table, mended ?? plain)),
+    waitText(longestWaitMs(results, plain)),
+    mended === null ? noRecommendationText(results, plain) : optionsSummary(mended),
+    waitText(longestWaitMs(results, mended ?? plain)),
   ]);
   return tableOf(head, rows);
 }
 
-const briefly = ({ library, options }: Configuration) =>
+const optionsSummary = ({ library, options }: Configuration) =>
   writtenOptions(library, options).map(code).join(', ');
 
-function staysSomewhere(table: Table, { client }: Configuration): boolean {
-  return DEATHS.some((fault) => stays(table, fault, table[fault].outcomes.get(client)!));
+function isStuckInAnyFault(results: Table, { client }: Configuration): boolean {
+  return MASTER_FAILURES.some((fault) => isStuck(results, fault, results[fault].outcomes.get(client)!));
 }
 
-const unmended = (table: Table, plain: Configuration) =>
-  staysSomewhere(table, plain) ? 'Nothing that was tried.' : 'Nothing has to be set.';
+const noRecommendationText = (results: Table, plain: Configuration) =>
+  isStuckInAnyFault(results, plain) ? 'Nothing that was tried.' : 'Nothing has to be set.';
 
-function opening(table: Table, chosen: readonly Chosen[]): string {
-  const switches = DEATHS.map((fault) => table[fault].switchMs!);
-  const staying = chosen
-    .filter(({ plain }) => staysSomewhere(table, plain))
-    .map(({ plain }) => ({ name: plain.library, waitMs: longestWaitMs(table, plain) }));
-  const names = list(staying.filter(({ waitMs }) => waitMs >= MINUTES_FROM_MS).map(({ name }) => name));
-  const others = staying
+function introduction(results: Table, recommendations: readonly Chosen[]): string {
+  const switches = MASTER_FAILURES.map((fault) => results[fault].switchMs!);
+  const stuck = recommendations
+    .filter(({ plain }) => isStuckInAnyFault(results, plain))
+    .map(({ plain }) => ({ name: plain.library, waitMs: longestWaitMs(results, plain) }));
+  const names = list(stuck.filter(({ waitMs }) => waitMs >= MINUTES_FROM_MS).map(({ name }) => name));
+  const others = stuck
     .filter(({ waitMs }) => waitMs < MINUTES_FROM_MS)
     .map(({ name, waitMs }) => `, **${name}** for ${waitText(waitMs)}`);
   return `When a master dies, Sentinel names another one after ${between(Math.min(...switches), Math.max(...switches))}. Your application
@@ -91,14 +93,14 @@ follows when its client library notices, and that may take much longer: without 
 master for minutes${others.join('')}. These options mend it; what they cost stands below.`;
 }
 
-// --- The table --------------------------------------------------------------------------------------------------
+// --- The table of libraries and faults --------------------------------------------------------------------------
 
-function rowsOf(table: Table, { plain, mended }: Chosen): string[][] {
+function rowsOf(results: Table, { plain, mended }: Chosen): string[][] {
   const simulated = (configuration: Configuration) =>
     FAULT_NAMES.map((fault) => {
-      const outcome = table[fault].outcomes.get(configuration.client)!;
+      const outcome = results[fault].outcomes.get(configuration.client)!;
       const text = outcomeText(outcome);
-      return stays(table, fault, outcome) ? `**${text}**` : text;
+      return isStuck(results, fault, outcome) ? `**${text}**` : text;
     });
   const recorded = (configuration: Configuration) => {
     const outcomes = FAULT_NAMES.map((fault) => recordedOutcome(fault, configuration));
@@ -112,37 +114,41 @@ function rowsOf(table: Table, { plain, mended }: Chosen): string[][] {
   ];
 }
 
-function faultTable(table: Table, chosen: readonly Chosen[]): string {
+function faultTable(results: Table, recommendations: readonly Chosen[]): string {
   const head = ['', ...FAULT_NAMES.map((fault) => FAULTS[fault].title)];
   return tableOf(
     head,
-    chosen.flatMap((each) => rowsOf(table, each)),
+    recommendations.flatMap((each) => rowsOf(results, each)),
   );
 }
 
-// --- One library ------------------------------------------------------------------------------------------------
+// --- The section for one library --------------------------------------------------------------------------------
 
-function section(table: Table, { plain, mended }: Chosen): string {
+function librarySection(results: Table, { plain, mended }: Chosen): string {
   const { library } = plain;
   const title = `### ${library}`;
-  if (mended === null) return `${title}\n\n${unmended(table, plain)}`;
-  const writing = writingOf(library);
+  if (mended === null) return `${title}\n\n${noRecommendationText(results, plain)}`;
+  const snippet = writingOf(library);
   const costs = pathsOf(mended.options).flatMap((path) => {
-    const cost = writing.costs[path];
+    const cost = snippet.costs[path];
     return cost === undefined ? [] : [`- ${cost}`];
   });
-  const block = `\`\`\`${writing.language}\n${writing.code(mended.options)}\n\`\`\``;
-  return [title, writing.caution ?? '', block, costs.join('\n')].filter((part) => part !== '').join('\n\n');
+  const block = `\`\`\`${snippet.language}\n${snippet.code(mended.options)}\n\`\`\``;
+  return [title, snippet.caution ?? '', block, costs.join('\n')].filter((part) => part !== '').join('\n\n');
 }
 
-// --- Servers ----------------------------------------------------------------------------------------------------
+// --- The effect of min-replicas-to-write ------------------------------------------------------------------------
 
-function guardTable(table: Table, guarded: Guarded, chosen: readonly Chosen[]): string {
+function minReplicasTable(
+  results: Table,
+  minReplicasResults: Guarded,
+  recommendations: readonly Chosen[],
+): string {
   const head = GUARDED.flatMap((fault) => [FAULTS[fault].title as string, `with ${code(GUARD)}`]);
-  const rows = chosen.map(({ plain }) => [
+  const rows = recommendations.map(({ plain }) => [
     nameOf(plain),
     ...GUARDED.flatMap((fault) =>
-      [table, guarded].map((each) => outcomeText(each[fault].outcomes.get(plain.client)!)),
+      [results, minReplicasResults].map((each) => outcomeText(each[fault].outcomes.get(plain.client)!)),
     ),
   ]);
   return tableOf(['as it comes', ...head], rows);
@@ -150,8 +156,8 @@ function guardTable(table: Table, guarded: Guarded, chosen: readonly Chosen[]): 
 
 // --- The page ---------------------------------------------------------------------------------------------------
 
-export function pageText(table: Table, guarded: Guarded): string {
-  const chosen = choose(table);
+export function pageText(results: Table, minReplicasResults: Guarded): string {
+  const recommendations = choose(results);
   const faults = FAULT_NAMES.map((name) => {
     const { title, meaning, writeMs }: Fault = FAULTS[name];
     const pace =
@@ -161,20 +167,20 @@ export function pageText(table: Table, guarded: Guarded): string {
   const { downAfterSec, failoverTimeoutSec, writeMs } = CLUSTER;
   return `# Your client library decides how long an outage is
 
-${opening(table, chosen)}
+${introduction(results, recommendations)}
 
-${mends(table, chosen)}
+${recommendationTable(results, recommendations)}
 
 ## Libraries and faults
 
 The longest time without an acknowledged write, and the acknowledged writes that are lost. **Bold**: the library stays with a dead master. *Recorded*:
 the same with the real library and a real Redis.
 
-${faultTable(table, chosen)}
+${faultTable(results, recommendations)}
 
 ## What to set
 
-${chosen.map((each) => section(table, each)).join('\n\n')}
+${recommendations.map((each) => librarySection(results, each)).join('\n\n')}
 
 ## What only the servers can do
 
@@ -182,7 +188,7 @@ A master that was replaced takes writes until it hears of it: after it has hung,
 connection to it lose what they write there. With ${code(GUARD)} in the \`redis.conf\` of every server it refuses most of these writes: the
 application waits longer, but it knows.
 
-${guardTable(table, guarded, chosen)}
+${minReplicasTable(results, minReplicasResults, recommendations)}
 
 ## How this was measured
 

@@ -1,4 +1,7 @@
-/** What real applications saw on real clusters, where a configuration was recorded. */
+/**
+ * The downtime and lost writes of real applications on real clusters, for the configurations that were
+ * recorded.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { readRuns, scenarioOf } from '../../test/conformance/recordings.ts';
@@ -6,21 +9,21 @@ import type { Configuration } from './configurations.ts';
 import { FAULTS, type Fault, type FaultName } from './faults.ts';
 import { medianOutcome, type Outcome } from './measure.ts';
 
-/** Null: never recorded. */
+/** Returns the median recorded outcome. Null if the configuration was not recorded under this fault. */
 export function recordedOutcome(fault: FaultName, configuration: Configuration): Outcome | null {
   const { recordings = [] }: Fault = FAULTS[fault];
-  const seen = recordings.flatMap((recording) => seenIn(recording, configuration));
-  return seen.length === 0 ? null : medianOutcome(seen);
+  const outcomes = recordings.flatMap((recording) => outcomesIn(recording, configuration));
+  return outcomes.length === 0 ? null : medianOutcome(outcomes);
 }
 
-/** Of each run; one of them lacks a client. */
-function seenIn(recording: string, { library, options }: Configuration): Outcome[] {
+/** Returns the configuration's outcome in each run of a recording. One recorded run lacks a client. */
+function outcomesIn(recording: string, { library, options }: Configuration): Outcome[] {
   const recorded = scenarioOf(recording).clients.find(
     (client) => client.library?.like === library && isDeepStrictEqual(client.library.options, options),
   );
   if (recorded === undefined) return [];
-  const seen = readRuns(recording).flatMap(({ clients }) =>
+  const runs = readRuns(recording).flatMap(({ clients }) =>
     clients.filter(({ name }) => name === recorded.name),
   );
-  return seen.map((client) => ({ waitMs: downtimeMs([client]), lost: client.lost!.count }));
+  return runs.map((client) => ({ waitMs: downtimeMs([client]), lost: client.lost!.count }));
 }

@@ -1,4 +1,7 @@
-/** How people make a client with each library, and what its options cost. */
+/**
+ * For docs/clients.md: a code snippet that creates a client with each library, and the drawbacks of its
+ * options.
+ */
 import {
   builderCalls,
   fields,
@@ -9,24 +12,24 @@ import {
 } from '../../src/domain/clients/writing.ts';
 import type { Options } from './configurations.ts';
 
-interface Writing {
-  /** Of the code block. */
+interface Snippet {
+  /** The language tag of the Markdown code block. */
   readonly language: string;
-  /** A client made as the library's README shows it. */
+  /** Returns code that creates a client, in the style of the library's README. */
   code(options: Options): string;
-  /** What the table does not show. */
+  /** A warning about behaviour that the table does not show. */
   readonly caution?: string;
-  /** By the path of an option; nothing is said of those that cost nothing new. */
+  /** The drawback of each option, by dotted path. Options without a further drawback are left out. */
   readonly costs: Readonly<Record<string, string>>;
 }
 
 const HOSTS = ['sentinel-1', 'sentinel-2', 'sentinel-3'];
 
-/** The inside of a literal over several lines. */
-const inside = (items: readonly string[], indent: string) =>
+/** Formats the items of a multi-line literal, one per line. */
+const multilineItems = (items: readonly string[], indent: string) =>
   items.map((item) => `\n${indent}${item},`).join('');
 
-const endpoints = inside(
+const endpoints = multilineItems(
   HOSTS.map((host) => `{ host: '${host}', port: 26379 }`),
   '    ',
 );
@@ -34,8 +37,8 @@ const endpoints = inside(
 const call = (name: string, first: string, options: unknown) =>
   `${name}(${[first, ...keywords(options)].join(', ')})`;
 
-/** Java, a call a line. */
-const chained = (calls: readonly string[]) => calls.map((each) => `\n    .${each}`).join('');
+/** Formats a Java method chain, one call per line. */
+const methodChain = (calls: readonly string[]) => calls.map((each) => `\n    .${each}`).join('');
 
 const withCalls = (options: Options) =>
   builderCalls(options).map((each) => `with${each[0]!.toUpperCase()}${each.slice(1)}`);
@@ -45,7 +48,7 @@ const withCalls = (options: Options) =>
 const CONNECT_COST =
   '`connectTimeout`: a server that takes longer to accept a connection counts as gone. Take more where the way to it is long.';
 
-const WRITINGS: Readonly<Record<string, Writing>> = {
+const SNIPPETS: Readonly<Record<string, Snippet>> = {
   ioredis: {
     language: 'js',
     code: (options) => `import { Redis } from 'ioredis';
@@ -53,7 +56,7 @@ const WRITINGS: Readonly<Record<string, Writing>> = {
 const redis = new Redis({
   name: 'mymaster',
   sentinels: [${endpoints}
-  ],${inside(properties(options), '  ')}
+  ],${multilineItems(properties(options), '  ')}
 });`,
     costs: {
       failoverDetector: '`failoverDetector`: each client keeps a connection to every Sentinel.',
@@ -69,7 +72,7 @@ const redis = new Redis({
 const redis = createSentinel({
   name: 'mymaster',
   sentinelRootNodes: [${endpoints}
-  ],${inside(properties(options), '  ')}
+  ],${multilineItems(properties(options), '  ')}
 });
 redis.on('error', console.error);
 await redis.connect();`,
@@ -101,7 +104,7 @@ redis = ${call('sentinel.master_for', "'mymaster'", master_for)}`,
       ];
       const socket = ['SocketOptions.builder()', ...builderCalls(socketOptions), 'build()'].join('.');
       const client = ['ClientOptions.builder()', `socketOptions(${socket})`, 'build()'].join('.');
-      return `RedisURI uri = RedisURI.Builder.sentinel("${HOSTS[0]}", "mymaster")${chained(uri)};
+      return `RedisURI uri = RedisURI.Builder.sentinel("${HOSTS[0]}", "mymaster")${methodChain(uri)};
 RedisClient client = RedisClient.create();
 ${socketOptions === undefined ? '' : `client.setOptions(${client});\n`}var connection = ${connect ?? 'client'}.connect(${connect === undefined ? 'uri' : 'client, StringCodec.UTF8, uri'});`;
     },
@@ -116,7 +119,7 @@ ${socketOptions === undefined ? '' : `client.setOptions(${client});\n`}var conne
   redisson: {
     language: 'java',
     code: (options) => `Config config = new Config();
-config.useSentinelServers()${chained([
+config.useSentinelServers()${methodChain([
       'setMasterName("mymaster")',
       `addSentinelAddress(${HOSTS.map((host) => `"redis://${host}:26379"`).join(', ')})`,
       ...setterCalls(options),
@@ -136,7 +139,7 @@ crash that takes up to a second longer than the table says. A master that is unr
 
 client := redis.NewFailoverClient(&redis.FailoverOptions{
 \tMasterName:    "mymaster",
-\tSentinelAddrs: []string{${HOSTS.map((host) => `"${host}:26379"`).join(', ')}},${inside(fields(options), '\t')}
+\tSentinelAddrs: []string{${HOSTS.map((host) => `"${host}:26379"`).join(', ')}},${multilineItems(fields(options), '\t')}
 })`,
     costs: {
       DialTimeout:
@@ -147,8 +150,8 @@ client := redis.NewFailoverClient(&redis.FailoverOptions{
   },
 };
 
-/** As a scenario file has them, for libraries that have no writing of their own yet. */
-function asInScenarios(library: string): Writing {
+/** The fallback for libraries without a snippet: the client as written in a scenario file. */
+function scenarioSnippet(library: string): Snippet {
   return {
     language: 'yaml',
     code: (options) =>
@@ -157,13 +160,13 @@ function asInScenarios(library: string): Writing {
   };
 }
 
-export const writingOf = (library: string): Writing => WRITINGS[library] ?? asInScenarios(library);
+export const writingOf = (library: string): Snippet => SNIPPETS[library] ?? scenarioSnippet(library);
 
-/** The paths of all options that are set. */
-export function pathsOf(options: Options, above = ''): string[] {
+/** Returns the dotted paths of all options that are set. */
+export function pathsOf(options: Options, prefix = ''): string[] {
   return Object.entries(options).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? pathsOf(value as Options, `${above}${name}.`)
-      : [`${above}${name}`],
+      ? pathsOf(value as Options, `${prefix}${name}.`)
+      : [`${prefix}${name}`],
   );
 }

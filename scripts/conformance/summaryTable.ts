@@ -1,4 +1,4 @@
-/** The table at the head of docs/fidelity.md. */
+/** Renders the table at the top of docs/fidelity.md. */
 
 import type { ComparedMeasure } from '../../src/analysis/compare/comparison.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
@@ -9,18 +9,21 @@ const HEAD = `| scenario | recordings | first switch, recorded | simulated | cli
 |---|---|---|---|---|---|---|---|---|---|
 `;
 
-/** Medians of what operators ask first, and how many measures agree; a line for all together at the end. */
+/**
+ * Returns the Markdown table: per scenario, the medians of switch time, client gap and lost writes, and the
+ * share of measures that agree. The last row has the totals.
+ */
 export function summaryTable(comparisons: readonly ScenarioComparison[], seeds: number): string {
-  const lines = comparisons.flatMap(rowsOf).map(lineOf);
+  const lines = comparisons.flatMap(rowsOf).map(formatRow);
   const all = comparisons.flatMap(({ measures }) => measures);
   const runs = comparisons.reduce((sum, { recordings }) => sum + recordings, 0);
-  const total = `| **all**, ${seeds} seeds each | ${runs} |${'  |'.repeat(6)} ${all.length} | **${agreement(all)}** |\n`;
+  const total = `| **all**, ${seeds} seeds each | ${runs} |${'  |'.repeat(6)} ${all.length} | **${formatAgreement(all)}** |\n`;
   return `${HEAD}${lines.join('')}${total}`;
 }
 
 type Row = Pick<ScenarioComparison, 'name' | 'recordings' | 'measures'>;
 
-/** Where nothing but clients was recorded each of them has a line. */
+/** Returns one row per scenario, or one per client if only clients were recorded. */
 function rowsOf(comparison: ScenarioComparison): Row[] {
   const { name, recordings, measures } = comparison;
   if (measures.some(({ subject }) => !subject.startsWith('client '))) return [comparison];
@@ -32,32 +35,32 @@ function rowsOf(comparison: ScenarioComparison): Row[] {
   }));
 }
 
-function lineOf({ name, recordings, measures }: Row): string {
+function formatRow({ name, recordings, measures }: Row): string {
   const client = measures.find(({ subject }) => /^client \S+$/.test(subject))?.subject ?? '';
   const cells = [
-    ...pair(measures, '+switch-master', 'first', seconds),
-    ...pair(measures, client, 'longest gap', seconds),
-    ...pair(measures, client, 'lost', String),
+    ...medianCells(measures, '+switch-master', 'first', formatSeconds),
+    ...medianCells(measures, client, 'longest gap', formatSeconds),
+    ...medianCells(measures, client, 'lost', String),
   ];
-  return `| ${[name, recordings, ...cells, measures.length, agreement(measures)].join(' | ')} |\n`;
+  return `| ${[name, recordings, ...cells, measures.length, formatAgreement(measures)].join(' | ')} |\n`;
 }
 
-function agreement(measures: readonly ComparedMeasure[]): string {
+function formatAgreement(measures: readonly ComparedMeasure[]): string {
   return shareText(measures.filter((each) => each.agreement.agrees).length, measures.length);
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1000).toFixed(2)} s`;
 }
 
-function pair(
+function medianCells(
   measures: readonly ComparedMeasure[],
   subject: string,
   part: string,
-  text: (value: number) => string,
+  format: (value: number) => string,
 ): [string, string] {
   const measure = measures.find((each) => each.subject === subject && each.part === part);
   const cell = (values: readonly number[] | undefined) =>
-    values === undefined || values.length === 0 ? '–' : text(median(values));
+    values === undefined || values.length === 0 ? '–' : format(median(values));
   return [cell(measure?.recorded.values), cell(measure?.simulated.values)];
 }

@@ -1,27 +1,27 @@
-/** The argument specification of `npm run record`. */
+/** Parses the command line of `npm run record`. */
 import { wholeNumber } from '../../src/ui/cli/arguments/numbers.ts';
 import { quietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
 
 export interface RecordRequest {
   readonly path: string;
-  /** File for one run document a line; null: standard output. */
+  /** The output file, with one JSON run result per line. Null for standard output. */
   readonly out: string | null;
   readonly runs: number;
-  /** Of the first run; it draws the settling time and the phase of the clients. */
+  /** The seed of the first run. It determines the settling time and the clients' phase. */
   readonly seed: number;
-  /** Clusters that run side by side. */
+  /** The number of clusters that run at the same time. */
   readonly parallel: number;
   readonly quiet: boolean;
   readonly server: string;
   readonly sentinel: string;
 }
 
-const MOST_RUNS = 1000;
-/** Each has a second number of 127.x in a network without namespaces. */
-const MOST_PARALLEL = 64;
+const MAX_RUNS = 1000;
+/** Without network namespaces, each parallel cluster needs its own second octet in 127.0.0.0/8. */
+const MAX_PARALLEL = 64;
 const DEFAULT_PARALLEL = 4;
 
-const NOTES = `
+const HELP_FOOTER = `
 Plays the scenario on a real Redis and Sentinel, in real time, and writes what was seen as run documents.
 As root on Linux with iproute2 every node gets a network namespace; otherwise a loopback address, and nothing can be cut.
 
@@ -41,26 +41,29 @@ interface Options {
   readonly redisSentinel: string;
 }
 
-/** Reads the words; a text when they only ask for help. Throws a UsageError for what cannot be understood. */
-export function readRecordArguments(words: readonly string[]): RecordRequest | string {
+/**
+ * Returns the parsed request, or the help text if the arguments ask for help.
+ * @throws UsageError if the arguments are invalid.
+ */
+export function readRecordArguments(args: readonly string[]): RecordRequest | string {
   let request: RecordRequest | null = null;
   const { program, parse } = quietProgram('npm run record --');
   program
     .argument('<scenario>', 'a scenario file')
     .option('--out <file>', 'write one run document a line to this file instead of standard output')
-    .option('--runs <n>', 'number of recordings', wholeNumber(1, MOST_RUNS), 1)
+    .option('--runs <n>', 'number of recordings', wholeNumber(1, MAX_RUNS), 1)
     .option(
       '--seed <n>',
       'seed of the first: settling time, phase of the clients',
       wholeNumber(0, 2 ** 31),
       1,
     )
-    .option('--parallel <n>', 'clusters side by side', wholeNumber(1, MOST_PARALLEL), DEFAULT_PARALLEL)
+    .option('--parallel <n>', 'clusters side by side', wholeNumber(1, MAX_PARALLEL), DEFAULT_PARALLEL)
     .option('--redis-server <path>', 'the server to record', 'redis-server')
     .option('--redis-sentinel <path>', 'the Sentinel to record', 'redis-sentinel')
     .option('--quiet', 'no progress on standard error')
     .helpOption('-h, --help', 'print this help')
-    .addHelpText('after', NOTES)
+    .addHelpText('after', HELP_FOOTER)
     .action((path: string, options: Options) => {
       request = {
         path,
@@ -73,6 +76,6 @@ export function readRecordArguments(words: readonly string[]): RecordRequest | s
         sentinel: options.redisSentinel,
       };
     });
-  const text = parse(words, 'npm run record -- --help');
+  const text = parse(args, 'npm run record -- --help');
   return request ?? text;
 }

@@ -1,10 +1,13 @@
-/** What clients hear, between RESP2 and the models' values. */
+/** Converts RESP2 Pub/Sub pushes to the models' message values. */
 import type { Message, Reply } from '../../models/commands.ts';
 
-/** What arrives on a connection that subscribes: pushes are arrays that begin with their kind. */
+/**
+ * Converts a reply on a subscribed connection. A push is an array whose first item is its kind; other replies
+ * pass through.
+ */
 export function pushOf(reply: Reply): Message {
-  const words = reply.kind === 'array' ? (reply.items ?? []) : [];
-  const [kind, channel, payload] = words.map((item) =>
+  const items = reply.kind === 'array' ? (reply.items ?? []) : [];
+  const [kind, channel, payload] = items.map((item) =>
     item.kind === 'bulk' ? item.text : item.kind === 'integer' ? String(item.value) : null,
   );
   if (kind === 'message') return { kind: 'message', channel: channel ?? '', payload: payload ?? '' };

@@ -1,4 +1,7 @@
-/** The clients of a recording: a child process for each, started early, told when to write and when to stop. */
+/**
+ * The client processes of a recording. Each is spawned in advance and then told when to start and stop
+ * writing.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +12,7 @@ import type { Network } from './network.ts';
 import type { Plan, PlannedClient } from './plan.ts';
 import type { SocketProcess } from './socketHost.ts';
 
-/** What a client process reads on its input. Times in microseconds of the wall clock. */
+/** The start message that a client process reads on standard input. Times are wall-clock microseconds. */
 export interface ClientStart<Spec = ClientSpec | ApplicationSpec> {
   readonly process: SocketProcess<Spec>;
   readonly startUs: number;
@@ -20,18 +23,23 @@ const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 type Command = [string, string[]];
 
-const node = (file: string, ...words: readonly string[]): Command => [
+const nodeCommand = (file: string, ...args: readonly string[]): Command => [
   process.execPath,
-  [...process.execArgv, pathOf(file), ...words],
+  [...process.execArgv, pathOf(file), ...args],
 ];
 
-/** Applications with a real library, as it is installed where the recorder runs; those not named here are for Node. */
+/**
+ * The commands for applications that use a real library installed on the recording machine. Libraries not
+ * listed here run on Node.js.
+ */
 const APPLICATIONS: Readonly<Record<string, (folder: string) => Command>> = {
   'redis-py': () => ['python3', [pathOf('redisPy.py')]],
   'go-redis': (folder) => [buildGoRedis(join(folder, 'goRedis')), []],
 };
 
-/** Built before the cluster starts: that takes a while the first time. */
+/**
+ * Builds the go-redis application. This happens before the cluster starts, because the first build is slow.
+ */
 function buildGoRedis(program: string): string {
   const { error, status, stderr } = spawnSync('go', ['build', '-o', program, pathOf('goRedis.go')]);
   if (status === 0) return program;
@@ -44,14 +52,14 @@ function buildGoRedis(program: string): string {
   );
 }
 
-/** The simulator's own client, or an application with the real library. */
+/** Returns the command for the generic client model or for an application with a real library. */
 function commandFor({ spec }: PlannedClient, folder: string): Command {
-  if (!('library' in spec)) return node('../recordClient.ts');
-  if (spec.library === 'go-redis' && spec.task.command !== 'SET') throw onlyWrites(spec);
-  return APPLICATIONS[spec.library]?.(folder) ?? node('../recordApplication.ts', spec.library);
+  if (!('library' in spec)) return nodeCommand('../recordClient.ts');
+  if (spec.library === 'go-redis' && spec.task.command !== 'SET') throw unsupportedTaskError(spec);
+  return APPLICATIONS[spec.library]?.(folder) ?? nodeCommand('../recordApplication.ts', spec.library);
 }
 
-function onlyWrites({ name, task }: ApplicationSpec): UsageError {
+function unsupportedTaskError({ name, task }: ApplicationSpec): UsageError {
   return new UsageError(
     [
       `error: the application ${name} cannot be recorded with go-redis`,
@@ -64,13 +72,15 @@ function onlyWrites({ name, task }: ApplicationSpec): UsageError {
 export class Clients {
   readonly #children = new Map<string, ChildProcess>();
 
-  /** Starts the processes; they wait. Programs that have to be built are built in the folder. */
+  /**
+   * Spawns the client processes, which wait for their start message. Compiled programs are built in `folder`.
+   */
   launch(plan: Plan, network: Network, folder: string): void {
     for (const client of plan.clients) {
       const { name, machine } = client;
-      const [file, words] = network.command(machine, ...commandFor(client, folder));
-      const child = spawn(file, words, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
-      // A client that is killed has no input to write to any more.
+      const [file, args] = network.command(machine, ...commandFor(client, folder));
+      const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
+      // Ignore errors from writing to a client that has been killed.
       child.stdin.on('error', () => {});
       this.#children.set(name, child);
     }
@@ -96,7 +106,7 @@ export class Clients {
     this.#children.get(client.name)!.stdin!.write(`${JSON.stringify(start)}\n`);
   }
 
-  /** Ends the client and gives its state. */
+  /** Stops a client and returns its record of writes. */
   async finish(name: string): Promise<WriteRecord> {
     const child = this.#children.get(name)!;
     child.stdin!.write('end\n');

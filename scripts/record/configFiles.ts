@@ -1,22 +1,24 @@
-/** Typed configurations → the lines of redis.conf and sentinel.conf, with addresses in place of host names. */
+/**
+ * Renders parsed configurations as redis.conf and sentinel.conf lines, with hostnames replaced by addresses.
+ */
 import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
 import { knows } from '../../src/domain/deployment/versionWords.ts';
 
-/** The real address for a host name; what is unknown stays as it is. */
+/** Returns the real address for a hostname. An unknown hostname is returned unchanged. */
 export type Resolve = (host: string) => string;
 
-/** What the recording itself decides: where a process listens, writes and logs. */
+/** The settings that the recorder chooses for a process: its socket, working directory and bind address. */
 export interface Place {
   readonly socketPath: string;
   readonly folder: string;
-  /** The one address to listen on and to call from; null: all. */
+  /** The address to listen on and connect from. Null for all addresses. */
   readonly bind: string | null;
 }
 
-const DECIDED = new Set([
+const RECORDER_DIRECTIVES = new Set([
   'aclfile',
   'bind',
   'bind-source-addr',
@@ -39,7 +41,7 @@ function quote(text: string): string {
   return `"${text.replace(/[\\"]/g, '\\$&').replace(/\n/g, '\\n')}"`;
 }
 
-function placeLines(port: number, { socketPath, folder, bind }: Place): string[] {
+function locationLines(port: number, { socketPath, folder, bind }: Place): string[] {
   return [
     `port ${port}`,
     `dir ${quote(folder)}`,
@@ -48,12 +50,12 @@ function placeLines(port: number, { socketPath, folder, bind }: Place): string[]
   ];
 }
 
-/** The directives that differ from Redis's defaults, and those that CONFIG GET does not list. */
+/** Returns the directives that differ from Redis's defaults, plus those that CONFIG GET does not list. */
 function changedLines(config: RedisConfig): string[] {
   const defaults = new Map(getDirectives(defaultRedisConfig(), '*'));
   const changed = getDirectives(config, '*').filter(
     ([name, value]) =>
-      canonicalDirective(name) === name && !DECIDED.has(name) && value !== defaults.get(name),
+      canonicalDirective(name) === name && !RECORDER_DIRECTIVES.has(name) && value !== defaults.get(name),
   );
   return [
     ...changed.map(([name, value]) => `${name} ${quote(value)}`),
@@ -64,11 +66,11 @@ function changedLines(config: RedisConfig): string[] {
   ];
 }
 
-export function redisConfLines(config: RedisConfig, place: Place, resolve: Resolve): string[] {
+export function redisConfLines(config: RedisConfig, location: Place, resolve: Resolve): string[] {
   const { replicaof } = config;
   return [
-    ...placeLines(config.port, place),
-    // The timeline may say DEBUG SLEEP, and the data set is made by DEBUG POPULATE.
+    ...locationLines(config.port, location),
+    // The timeline may use DEBUG SLEEP, and the data set is created with DEBUG POPULATE.
     'enable-debug-command yes',
     ...changedLines(config),
     ...(replicaof === null ? [] : [`replicaof ${resolve(replicaof.host)} ${replicaof.port}`]),
@@ -98,14 +100,14 @@ function masterLines(master: MonitoredMaster, resolve: Resolve): string[] {
   ];
 }
 
-export function sentinelConfLines(config: SentinelConfig, place: Place, resolve: Resolve): string[] {
-  const yes = (on: boolean) => (on ? 'yes' : 'no');
+export function sentinelConfLines(config: SentinelConfig, location: Place, resolve: Resolve): string[] {
+  const yesNo = (on: boolean) => (on ? 'yes' : 'no');
   return [
-    ...placeLines(config.port, place),
+    ...locationLines(config.port, location),
     ...(config.requirepass === '' ? [] : [`requirepass ${quote(config.requirepass)}`]),
-    `sentinel resolve-hostnames ${yes(config.resolveHostnames)}`,
-    `sentinel announce-hostnames ${yes(config.announceHostnames)}`,
-    `sentinel deny-scripts-reconfig ${yes(config.denyScriptsReconfig)}`,
+    `sentinel resolve-hostnames ${yesNo(config.resolveHostnames)}`,
+    `sentinel announce-hostnames ${yesNo(config.announceHostnames)}`,
+    `sentinel deny-scripts-reconfig ${yesNo(config.denyScriptsReconfig)}`,
     ...(config.myId === '' ? [] : [`sentinel myid ${config.myId}`]),
     ...(config.currentEpoch === 0 ? [] : [`sentinel current-epoch ${config.currentEpoch}`]),
     ...(config.announceIp === null ? [] : [`sentinel announce-ip ${quote(resolve(config.announceIp))}`]),
@@ -116,7 +118,10 @@ export function sentinelConfLines(config: SentinelConfig, place: Place, resolve:
   ];
 }
 
-/** A server before 7.0 would not start with the others. */
+/**
+ * Drops the directives that this server version does not know; a server older than 7.0 would refuse to start
+ * with them.
+ */
 export function knownTo(server: ServerVersion, lines: readonly string[]): string[] {
   return lines.filter((line) => knows(server, 'redis.conf', line.split(' ')[0]!) !== false);
 }

@@ -1,6 +1,6 @@
 /**
- * Speaks to a node through its Unix socket, which no cut of the network reaches, on a connection of its own for each
- * conversation, so that Sentinel's CLIENT KILL cannot break it.
+ * Sends commands to a node over its Unix socket, which network partitions do not affect. Each batch uses a
+ * new connection, so that Sentinel's CLIENT KILL cannot break it.
  */
 import { createConnection } from 'node:net';
 import type { Reply } from '../../models/commands.ts';
@@ -8,23 +8,25 @@ import { replyJson } from '../../src/domain/document/replyJson.ts';
 import type { RespJson } from '../../src/domain/document/runDocument.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
-/** Where and as whom to speak. */
+/** A node's Unix socket and password. */
 export interface ControlPoint {
   readonly socketPath: string;
-  /** Empty: none is asked for. */
+  /** Empty if the node requires no password. */
   readonly password: string;
 }
 
-const REPLY_WITHIN_MS = 1000;
+const REPLY_TIMEOUT_MS = 1000;
 
-/** The replies to the requests, in order; null when the node does not answer in time or is not there. */
+/**
+ * Sends the requests and returns their replies in order. Null if the node is down or does not answer in time.
+ */
 export function converse(
   { socketPath, password }: ControlPoint,
   requests: readonly (readonly string[])[],
-  withinMs = REPLY_WITHIN_MS,
+  timeoutMs = REPLY_TIMEOUT_MS,
 ): Promise<readonly Reply[] | null> {
-  const greeting = password === '' ? [] : [['AUTH', password]];
-  const expected = greeting.length + requests.length;
+  const auth = password === '' ? [] : [['AUTH', password]];
+  const expected = auth.length + requests.length;
   return new Promise((resolve) => {
     const reader = new ReplyReader();
     const replies: Reply[] = [];
@@ -34,28 +36,28 @@ export function converse(
       socket.destroy();
       resolve(result);
     };
-    const timer = setTimeout(() => finish(null), withinMs);
+    const timer = setTimeout(() => finish(null), timeoutMs);
     socket.on('error', () => finish(null));
     socket.on('close', () => finish(null));
     socket.on('data', (chunk: Buffer) => {
       replies.push(...reader.read(chunk));
-      if (replies.length >= expected) finish(replies.slice(greeting.length));
+      if (replies.length >= expected) finish(replies.slice(auth.length));
     });
-    socket.write([...greeting, ...requests].map(encodeRequest).join(''));
+    socket.write([...auth, ...requests].map(encodeRequest).join(''));
   });
 }
 
-/** One request and its reply as JSON; null as in {@link converse}. */
+/** Sends one request and returns its reply as JSON. Null if the node is down or does not answer in time. */
 export async function ask(
-  point: ControlPoint,
-  words: readonly string[],
-  withinMs?: number,
+  control: ControlPoint,
+  args: readonly string[],
+  timeoutMs?: number,
 ): Promise<RespJson> {
-  const replies = await converse(point, [words], withinMs);
+  const replies = await converse(control, [args], timeoutMs);
   return replies === null ? null : replyJson(replies[0]!);
 }
 
-/** The `field:value` lines of an INFO text. */
+/** Parses the `field:value` lines of an INFO reply. */
 export function infoFields(text: RespJson): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   for (const line of typeof text === 'string' ? text.split('\r\n') : []) {

@@ -1,5 +1,5 @@
-// An application of a recording that writes through go-redis, as the module names it in whose folder the recorder runs. Speaks with the
-// recorder as recordClient.ts does.
+// A recorded application that writes through go-redis, in the version required by the go.mod in the recorder's
+// working directory. It talks to the recorder with the same protocol as recordClient.ts.
 package main
 
 import (
@@ -59,7 +59,7 @@ type record struct {
 	Refused        []*refusals     `json:"refused"`
 }
 
-// What the library prints would stand among the recorder's own lines.
+// silent discards the library's log output, which would otherwise mix with the recorder's.
 type silent struct{}
 
 func (silent) Printf(context.Context, string, ...interface{}) {}
@@ -70,7 +70,7 @@ func sleepUntil(us int64) { time.Sleep(time.Duration(us-nowUs()) * time.Microsec
 
 var redisError = regexp.MustCompile(`^[A-Z]{4,}\b`)
 
-// The first words that the models use for what the library says at length.
+// kindOf maps a go-redis error to the error kind that the client models use.
 func kindOf(err error) string {
 	var network net.Error
 	switch {
@@ -100,7 +100,7 @@ func (r *record) note(kind string) {
 	r.Refused = append(r.Refused, &refusals{kind, 1, atUs, atUs})
 }
 
-// Scenarios have durations as text, as Go prints them.
+// optionsOf converts a scenario's options to FailoverOptions. Scenarios write durations as strings such as "500ms".
 func optionsOf(written json.RawMessage) *redis.FailoverOptions {
 	fields := map[string]any{}
 	_ = json.Unmarshal(written, &fields)
@@ -139,7 +139,7 @@ func run(s *start, r *record, lock *sync.Mutex) {
 	client := redis.NewFailoverClient(options)
 	for nextUs := s.StartUs; nextUs < s.EndUs; nextUs = max(nowUs(), nextUs) {
 		sleepUntil(nextUs)
-		// As in the simulation, one write that is late makes all later ones late.
+		// As in the simulation, a late write delays all later writes.
 		nextUs = nowUs() + spec.WriteUs
 		key := fmt.Sprintf("%s:%d", spec.Name, r.Sequence)
 		err := client.Set(context.Background(), key, key, 0).Err()

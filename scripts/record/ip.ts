@@ -1,35 +1,38 @@
-/** The program `ip`, which stays in a network namespace and does at once what it is told: so several change together. */
+/**
+ * A long-running `ip -batch` process in a network namespace. It applies commands without start-up delay, so
+ * that several namespaces can change almost simultaneously.
+ */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
-/** Its one line of answer means that everything before it is done. */
-const QUESTION = 'link show lo';
+/** A command with one line of output, which signals that all earlier commands are done. */
+const SYNC_COMMAND = 'link show lo';
 
 export class Ip {
   readonly #child: ChildProcessWithoutNullStreams;
-  readonly #answers: AsyncIterator<string>;
+  readonly #outputLines: AsyncIterator<string>;
   readonly #end: Promise<unknown>;
-  #complaint = '';
+  #stderr = '';
 
-  /** Null: in the recorder's own. */
+  /** A null `namespace` selects the recorder's own. */
   constructor(namespace: string | null) {
-    const words = ['-oneline', ...(namespace === null ? [] : ['-n', namespace]), '-batch', '-'];
-    this.#child = spawn('ip', words, { detached: true });
+    const args = ['-oneline', ...(namespace === null ? [] : ['-n', namespace]), '-batch', '-'];
+    this.#child = spawn('ip', args, { detached: true });
     this.#end = new Promise((resolve) => this.#child.on('close', resolve).on('error', resolve));
-    this.#answers = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
+    this.#outputLines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
     this.#child.stdin.on('error', () => {});
     this.#child.stderr.on('data', (chunk) => {
-      this.#complaint += String(chunk);
+      this.#stderr += String(chunk);
     });
   }
 
-  /** One after the other; the first that fails ends it. */
+  /** Runs the commands in order. The first failure ends the process and throws. */
   async run(lines: readonly string[]): Promise<void> {
-    this.#child.stdin.write(`${[...lines, QUESTION].join('\n')}\n`);
-    const { done } = await this.#answers.next();
+    this.#child.stdin.write(`${[...lines, SYNC_COMMAND].join('\n')}\n`);
+    const { done } = await this.#outputLines.next();
     if (done !== true) return;
     await this.#end;
-    throw new Error(`${this.#child.spawnargs.join(' ')}: ${this.#complaint.trim()}`);
+    throw new Error(`${this.#child.spawnargs.join(' ')}: ${this.#stderr.trim()}`);
   }
 
   end(): void {
@@ -37,7 +40,7 @@ export class Ip {
   }
 }
 
-/** Runs these lines and ends. */
+/** Runs the commands in a new `ip` process, which then exits. */
 export async function ip(lines: readonly string[], namespace: string | null): Promise<void> {
   const program = new Ip(namespace);
   try {

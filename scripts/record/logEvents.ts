@@ -1,4 +1,4 @@
-/** Lines of the logs of Redis and Sentinel → announcements, as the models would make them. */
+/** Parses Redis and Sentinel log lines into the events that the models would emit. */
 import { EVENTS, type EventName } from '../../models/events.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { parseLogLine as stampedLine } from '../../src/input/logs/logLine.ts';
@@ -6,29 +6,35 @@ import { readSentinelLine } from '../../src/input/logs/sentinelLines.ts';
 import { readServerLine } from '../../src/input/logs/serverLines.ts';
 import { parseCtime, stampMs } from '../../src/util/text/calendar.ts';
 
-/** What a line of a log says happened; times in microseconds of the wall clock. */
+/** An event parsed from a log line. Times are wall-clock microseconds. */
 export type LoggedEvent = Omit<SimulationEvent, 'process'>;
 
-/** How a process ended is seen at the process; `loaded` stands in no recording (docs/recording.md); the third is below the default level. */
-const PASSED_OVER: ReadonlySet<string> = new Set(['exited', 'loaded', 'replica-reconnecting']);
+/**
+ * Events to skip: `exited` is observed on the process itself, `loaded` is in no recording
+ * (docs/recording.md), and `replica-reconnecting` is below the simulation's default log level.
+ */
+const SKIPPED_EVENTS: ReadonlySet<string> = new Set(['exited', 'loaded', 'replica-reconnecting']);
 
-/** What the line of a log in UTC says; null when it is none of a log, or says nothing that a run document holds. */
+/**
+ * Parses a log line with a UTC timestamp. Null if it is not a log line or has no event that a run result
+ * contains.
+ */
 export function parseLogLine(line: string, node: string): LoggedEvent | null {
   const logged = stampedLine(line);
   if (logged === null || logged.stamp.year === null) return null;
-  const told = logged.role === 'X' ? readSentinelLine(logged.text) : readServerLine(logged);
-  if (told === null || told === 'quiet' || PASSED_OVER.has(told.event)) return null;
-  const { event, message } = told;
+  const parsed = logged.role === 'X' ? readSentinelLine(logged.text) : readServerLine(logged);
+  if (parsed === null || parsed === 'quiet' || SKIPPED_EVENTS.has(parsed.event)) return null;
+  const { event, message } = parsed;
   if (!isEventName(event)) return null;
   const atUs = stampMs(logged.stamp, logged.stamp.year) * 1000;
-  return { atUs, node, event, message: messageOf(event, message) };
+  return { atUs, node, event, message: normalizeMessage(event, message) };
 }
 
 function isEventName(event: string): event is EventName {
   return Object.hasOwn(EVENTS, event);
 }
 
-function messageOf(event: EventName, message: string): string {
+function normalizeMessage(event: EventName, message: string): string {
   switch (event) {
     case 'role-changed':
     case 'replica-connecting':
@@ -40,7 +46,7 @@ function messageOf(event: EventName, message: string): string {
   }
 }
 
-/** All that a node's log says, in its order. */
+/** Returns all events in a node's log, in order. */
 export function readLog(log: string, node: string): LoggedEvent[] {
   return log.split('\n').flatMap((line) => parseLogLine(line, node) ?? []);
 }

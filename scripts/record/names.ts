@@ -1,6 +1,6 @@
 /**
- * Host names of a recording whose timeline takes some away: one more machine on the network answers for them, and each server
- * asks it through a resolv.conf of its own.
+ * DNS for a recording whose timeline makes hostnames unresolvable. An extra machine on the network runs a
+ * name server, and each node uses it through a private resolv.conf.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,14 +10,14 @@ import { fileURLToPath } from 'node:url';
 import type { Network } from './network.ts';
 import type { Plan, PlannedMachine } from './plan.ts';
 
-/** Host name → address, or the time in milliseconds after which a look-up of it fails. */
+/** Pairs of a hostname and either its address or the delay in milliseconds after which its lookup fails. */
 export type NameChange = readonly (readonly [string, string | number])[];
 
 export const NAME_SERVER: PlannedMachine = { name: 'name server', address: '10.77.255.254' };
 
-/** `search .`: a name is asked for once, as it stands. */
+/** `search .` makes the resolver query each hostname once, without a search domain. */
 const RESOLV_CONF = `nameserver ${NAME_SERVER.address}\nsearch .\noptions timeout:30 attempts:1\n`;
-/** `ip netns exec` gives each program mounts of its own. */
+/** The bind mount affects only this program, because `ip netns exec` creates a mount namespace. */
 const WITH_RESOLV_CONF = 'mount --bind "$0" /etc/resolv.conf && exec "$@"';
 
 export class Names {
@@ -29,24 +29,24 @@ export class Names {
     this.#addresses = plan.namesToAddresses(network);
     this.#resolvConf = join(folder, 'resolv.conf');
     writeFileSync(this.#resolvConf, RESOLV_CONF);
-    const program = fileURLToPath(new URL('../recordNames.ts', import.meta.url));
-    const words = [...process.execArgv, program, NAME_SERVER.address];
-    const [file, all] = network.command(NAME_SERVER.name, process.execPath, words);
-    this.#server = spawn(file, all, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
+    const program = fileURLToPath(new URL('../recordNameServer.ts', import.meta.url));
+    const args = [...process.execArgv, program, NAME_SERVER.address];
+    const [file, fullArgs] = network.command(NAME_SERVER.name, process.execPath, args);
+    this.#server = spawn(file, fullArgs, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     this.#server.stdin!.on('error', () => {});
   }
 
-  /** Resolves when the name server answers. */
+  /** Resolves once the name server is ready. */
   open(): Promise<void> {
     return this.#change([...this.#addresses]);
   }
 
-  /** The command that runs a program that looks names up here. */
-  command(file: string, words: readonly string[]): [string, string[]] {
-    return ['sh', ['-c', WITH_RESOLV_CONF, this.#resolvConf, file, ...words]];
+  /** Wraps a command so that it uses this name server. */
+  command(file: string, args: readonly string[]): [string, string[]] {
+    return ['sh', ['-c', WITH_RESOLV_CONF, this.#resolvConf, file, ...args]];
   }
 
-  /** From now on look-ups of these fail after so long, or give their addresses again (null). */
+  /** Makes lookups of `names` fail after `failsAfterUs`. With null, they resolve again. */
   set(names: readonly string[], failsAfterUs: number | null): Promise<void> {
     return this.#change(
       names.map((name) => [name, failsAfterUs === null ? this.#addresses.get(name)! : failsAfterUs / 1000]),

@@ -1,17 +1,18 @@
 /**
- * A network of namespaces: one for each machine, joined by a bridge in one more, so that nothing of it appears among the
- * interfaces of the machine that records. A cut is a neighbour entry with a dead link address: packets vanish without an
- * error. An isolated machine's port of the bridge goes down, as if its cable had been pulled; those of machines that are isolated
- * together move to another bridge, as if the cable between two switches had been pulled.
+ * The network of a recording, built from Linux network namespaces: one per machine, joined by a bridge in an
+ * extra namespace, so that no interface appears on the host. A partition is a neighbour entry with an unused
+ * MAC address, which drops packets silently. Isolating one machine takes its bridge port down, like pulling
+ * its cable. Machines isolated together move to a separate bridge, like pulling the cable between two
+ * switches.
  */
 import { Ip, ip } from './ip.ts';
 import type { Network, Path } from './network.ts';
 import type { PlannedMachine } from './plan.ts';
 
 const DEAD_LINK_ADDRESS = '02:de:ad:00:00:00';
-const OWN_NETWORK = '10.77.';
+const SHARED_SUBNET = '10.77.';
 
-/** True when this system lets us make namespaces, bridges and pairs of interfaces. */
+/** True if this process can create network namespaces, bridges and veth pairs. */
 export async function canHaveNamespaces(): Promise<boolean> {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false;
   const name = `sentinelsim-${process.pid}-try`;
@@ -30,57 +31,62 @@ export async function canHaveNamespaces(): Promise<boolean> {
   }
 }
 
-interface Site extends PlannedMachine {
+interface NetworkedMachine extends PlannedMachine {
   readonly namespace: string;
   readonly port: string;
   readonly linkAddress: string;
 }
 
-class Namespaces implements Network {
+class NamespaceNetwork implements Network {
   readonly hasNamespaces = true;
   readonly #hub: string;
-  readonly #sites: ReadonlyMap<string, Site>;
-  /** By namespace. */
+  readonly #machines: ReadonlyMap<string, NetworkedMachine>;
+  /** The `ip` process of each namespace. */
   readonly #programs = new Map<string, Ip>();
-  /** Beside the common one. */
+  /** The number of bridges besides the shared one. */
   #bridges = 0;
 
   constructor(prefix: string, machines: readonly PlannedMachine[]) {
     this.#hub = `${prefix}-hub`;
-    this.#sites = new Map(machines.map((machine, index) => [machine.name, siteOf(prefix, machine, index)]));
+    this.#machines = new Map(
+      machines.map((machine, index) => [machine.name, withNamespace(prefix, machine, index)]),
+    );
   }
 
   async open(): Promise<void> {
-    const sites = [...this.#sites.values()];
-    await ip([`netns add ${this.#hub}`, ...sites.map(({ namespace }) => `netns add ${namespace}`)], null);
+    const allMachines = [...this.#machines.values()];
+    await ip(
+      [`netns add ${this.#hub}`, ...allMachines.map(({ namespace }) => `netns add ${namespace}`)],
+      null,
+    );
     await ip(
       [
         ...bridgeLines('b0'),
-        ...sites.flatMap(({ namespace, port, linkAddress }) => [
+        ...allMachines.flatMap(({ namespace, port, linkAddress }) => [
           `link add ${port} type veth peer name e0 address ${linkAddress} netns ${namespace}`,
           `link set ${port} master b0 up`,
         ]),
       ],
       this.#hub,
     );
-    for (const site of sites) {
-      const program = new Ip(site.namespace);
-      this.#programs.set(site.namespace, program);
-      await program.run(interfaceLines(site, sites));
+    for (const entry of allMachines) {
+      const program = new Ip(entry.namespace);
+      this.#programs.set(entry.namespace, program);
+      await program.run(interfaceLines(entry, allMachines));
     }
   }
 
   addressOf(machine: string): string {
-    return this.#site(machine).address;
+    return this.#machine(machine).address;
   }
 
-  command(machine: string, file: string, words: readonly string[]): [string, string[]] {
-    return ['ip', ['netns', 'exec', this.#site(machine).namespace, file, ...words]];
+  command(machine: string, file: string, args: readonly string[]): [string, string[]] {
+    return ['ip', ['netns', 'exec', this.#machine(machine).namespace, file, ...args]];
   }
 
-  /** Those that are isolated together meet on a bridge of their own, and none of them loses its link. */
+  /** Machines that are isolated together move to their own bridge and keep their links up. */
   async isolate(machines: readonly string[]): Promise<void> {
-    const ports = machines.map((machine) => this.#site(machine).port);
+    const ports = machines.map((machine) => this.#machine(machine).port);
     if (ports.length === 1) {
       await ip([`link set ${ports[0]!} down`], this.#hub);
       return;
@@ -93,7 +99,7 @@ class Namespaces implements Network {
   }
 
   async rejoin(machines: readonly string[]): Promise<void> {
-    const ports = machines.map((machine) => this.#site(machine).port);
+    const ports = machines.map((machine) => this.#machine(machine).port);
     await ip(
       ports.flatMap((port) => [`link set ${port} master b0`, `link set ${port} up`]),
       this.#hub,
@@ -101,34 +107,35 @@ class Namespaces implements Network {
   }
 
   /**
-   * All directions within 2 ms, those of whoever loses most of them last, so that it still answers what it has heard: a write that
-   * gets through when its answer does not waits for another retransmission.
+   * Blocks or unblocks all paths within 2 ms. The machine with the most paths changes last, so that it still
+   * answers the requests it has received: a write that arrives while its reply is dropped would wait for
+   * another retransmission.
    */
   async block(paths: readonly Path[], blocked: boolean): Promise<void> {
     const lines = new Map<string, string[]>();
     for (const { from, to } of paths) {
-      const { namespace } = this.#site(from);
-      const { address, linkAddress } = this.#site(to);
-      const entry = blocked
+      const { namespace } = this.#machine(from);
+      const { address, linkAddress } = this.#machine(to);
+      const neighbour = blocked
         ? `${DEAD_LINK_ADDRESS} dev e0 nud permanent`
         : `${linkAddress} dev e0 nud reachable`;
-      lines.set(namespace, [...(lines.get(namespace) ?? []), `neigh replace ${address} lladdr ${entry}`]);
+      lines.set(namespace, [...(lines.get(namespace) ?? []), `neigh replace ${address} lladdr ${neighbour}`]);
     }
     const inOrder = [...lines].sort(([, one], [, other]) => one.length - other.length);
     await Promise.all(inOrder.map(([namespace, batch]) => this.#programs.get(namespace)!.run(batch)));
   }
 
-  /** Interfaces go with their namespaces. */
+  /** Deletes the namespaces, which also removes their interfaces. */
   async close(): Promise<void> {
     for (const program of this.#programs.values()) program.end();
-    const names = [...[...this.#sites.values()].map(({ namespace }) => namespace), this.#hub];
+    const names = [...[...this.#machines.values()].map(({ namespace }) => namespace), this.#hub];
     await Promise.allSettled(names.map((name) => ip([`netns del ${name}`], null)));
   }
 
-  #site(machine: string): Site {
-    const site = this.#sites.get(machine);
-    if (site === undefined) throw new Error(`there is no machine ${machine}`);
-    return site;
+  #machine(machine: string): NetworkedMachine {
+    const entry = this.#machines.get(machine);
+    if (entry === undefined) throw new Error(`there is no machine ${machine}`);
+    return entry;
   }
 }
 
@@ -136,30 +143,38 @@ function bridgeLines(name: string): string[] {
   return [`link add ${name} type bridge stp_state 0 forward_delay 0`, `link set ${name} up`];
 }
 
-function siteOf(prefix: string, machine: PlannedMachine, index: number): Site {
-  const linkAddress = `02:00:00:00:${byte(index >> 8)}:${byte(index & 255)}`;
+function withNamespace(prefix: string, machine: PlannedMachine, index: number): NetworkedMachine {
+  const linkAddress = `02:00:00:00:${hexByte(index >> 8)}:${hexByte(index & 255)}`;
   return { ...machine, namespace: `${prefix}-${index}`, port: `p${index}`, linkAddress };
 }
 
-function byte(value: number): string {
+function hexByte(value: number): string {
   return value.toString(16).padStart(2, '0');
 }
 
-/** Fixed addresses of a deployment may lie outside the common network: each is a route of its own. */
-function interfaceLines({ address, name }: Site, sites: readonly Site[]): string[] {
-  const foreign = sites.filter((other) => other.name !== name && !other.address.startsWith(OWN_NETWORK));
+/**
+ * Returns the `ip` commands that configure a machine's interface. A deployment's fixed addresses can be
+ * outside the shared subnet, so each gets its own route.
+ */
+function interfaceLines(
+  { address, name }: NetworkedMachine,
+  allMachines: readonly NetworkedMachine[],
+): string[] {
+  const foreign = allMachines.filter(
+    (other) => other.name !== name && !other.address.startsWith(SHARED_SUBNET),
+  );
   return [
     'link set lo up',
-    `addr add ${address}/${address.startsWith(OWN_NETWORK) ? 16 : 32} dev e0`,
+    `addr add ${address}/${address.startsWith(SHARED_SUBNET) ? 16 : 32} dev e0`,
     'link set e0 up',
-    ...(address.startsWith(OWN_NETWORK) ? [] : [`route add ${OWN_NETWORK}0.0/16 dev e0`]),
+    ...(address.startsWith(SHARED_SUBNET) ? [] : [`route add ${SHARED_SUBNET}0.0/16 dev e0`]),
     ...foreign.map((other) => `route add ${other.address}/32 dev e0`),
   ];
 }
 
-/** Builds the network; `prefix` is free and ours alone. */
+/** Builds the network. `prefix` starts the namespace names and must not be in use. */
 export async function openNamespaces(prefix: string, machines: readonly PlannedMachine[]): Promise<Network> {
-  const network = new Namespaces(prefix, machines);
+  const network = new NamespaceNetwork(prefix, machines);
   try {
     await network.open();
   } catch (error) {

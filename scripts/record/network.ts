@@ -1,14 +1,14 @@
-/** What a recording asks of the network between its machines. */
+/** The interface to the network between a recording's machines, and the bookkeeping of partitions. */
 export interface Network {
-  /** One network namespace for each machine; otherwise one loopback address for each. */
+  /** True if each machine has a network namespace, false if each has a loopback address. */
   readonly hasNamespaces: boolean;
   addressOf(machine: string): string;
-  /** The command that runs a program on the machine. */
-  command(machine: string, file: string, words: readonly string[]): [string, string[]];
-  /** The machines' links go down, silently. */
+  /** Wraps a command so that it runs on `machine`. */
+  command(machine: string, file: string, args: readonly string[]): [string, string[]];
+  /** Silently disconnects the machines from the rest of the network. */
   isolate(machines: readonly string[]): Promise<void>;
   rejoin(machines: readonly string[]): Promise<void>;
-  /** Packets of these directions vanish, or arrive again. */
+  /** Starts or stops dropping the packets on these paths. */
   block(paths: readonly Path[], blocked: boolean): Promise<void>;
   close(): Promise<void>;
 }
@@ -19,22 +19,22 @@ export interface Path {
   readonly to: string;
 }
 
-/** Directions that were open and are blocked now, and the other way round. */
+/** The paths that a change has newly blocked and newly opened. */
 export interface CutChange {
   readonly blocked: readonly Path[];
   readonly opened: readonly Path[];
 }
 
-/** Counts the cuts of each direction: a direction is open again when each of its cuts was healed. */
+/** Counts overlapping partitions per path. A path reopens when all its partitions are healed. */
 export class Cuts {
   readonly #counts = new Map<string, { readonly path: Path; readonly count: number }>();
 
-  /** One more cut, or one less. */
+  /** Adds (`by` = 1) or removes (`by` = -1) one partition between two groups. */
   change(from: readonly string[], to: readonly string[], by: 1 | -1, bothWays: boolean): CutChange {
     return this.#set(pathsOf(from, to, bothWays), (count) => Math.max(0, count + by));
   }
 
-  /** Heals all cuts between two groups. */
+  /** Heals all partitions between two groups. */
   clear(left: readonly string[], right: readonly string[]): CutChange {
     return this.#set(pathsOf(left, right, true), () => 0);
   }

@@ -1,4 +1,7 @@
-/** What is to be built: the simulator's own plan of the cluster, so that both arms have the same nodes, addresses and clients. */
+/**
+ * The plan of a recorded cluster. It is derived from the simulator's own plan, so that recording and
+ * simulation have the same nodes, addresses and clients.
+ */
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec } from '../../models/client/state.ts';
 import { bitsOf, within } from '../../models/random.ts';
@@ -7,19 +10,19 @@ import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { createCluster, processesOf } from '../../src/simulation/run/cluster.ts';
 import type { Network } from './network.ts';
 
-/** A machine of the simulator: one network namespace, or one loopback address. */
+/** A simulated machine, recorded as one network namespace or one loopback address. */
 export interface PlannedMachine {
   readonly name: string;
-  /** The address that the simulator gives it. */
+  /** The machine's address in the simulation. */
   readonly address: string;
 }
 
 export interface PlannedClient {
   readonly name: string;
-  /** Name of the machine that it runs on. */
+  /** The name of the machine that the client runs on. */
   readonly machine: string;
   readonly spec: ClientSpec | ApplicationSpec;
-  /** Microseconds relative to time zero. */
+  /** The client's start time, relative to time zero. */
   readonly fromUs: number;
 }
 
@@ -30,9 +33,12 @@ export interface Plan {
   readonly machines: readonly PlannedMachine[];
   readonly nodes: readonly (RedisNode | SentinelNode)[];
   readonly clients: readonly PlannedClient[];
-  /** The timeline takes names away: nodes are configured with names and look them up. Otherwise they have addresses. */
+  /**
+   * True if the timeline makes hostnames unresolvable. Nodes are then configured with hostnames instead of
+   * addresses.
+   */
   readonly looksNamesUp: boolean;
-  /** Names, aliases and planned addresses → real address. */
+  /** Maps hostnames, aliases and simulated addresses to real addresses. */
   namesToAddresses(network: Network): Map<string, string>;
 }
 

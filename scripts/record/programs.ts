@@ -1,4 +1,4 @@
-/** The Redis that is recorded. */
+/** The Redis and Sentinel executables to record, and their version. */
 import { spawnSync } from 'node:child_process';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
 import { UsageError } from '../../src/ui/cli/usageError.ts';
@@ -6,11 +6,11 @@ import { UsageError } from '../../src/ui/cli/usageError.ts';
 export interface Programs {
   readonly server: string;
   readonly sentinel: string;
-  /** As a run document's `source` names it: `redis 7.0.15`. */
+  /** The version as in a run result's `source`, such as `redis 7.0.15`. */
   readonly version: string;
 }
 
-/** Finds out whether both programs can be started, and their version. */
+/** Checks that both executables can be started, and reads the server's version. */
 export function findPrograms(server: string, sentinel: string): Programs {
   const version = versionOf(server);
   versionOf(sentinel);
@@ -31,13 +31,16 @@ export function versionOf(program: string): string {
   return parseVersion(stdout);
 }
 
-/** From the first line of `--version`: `Redis server v=7.0.15 sha=…`. */
+/** Parses the first line of `--version`: `Redis server v=7.0.15 sha=…`. */
 export function parseVersion(line: string): string {
   const [, name = 'redis', version = 'of unknown version'] = /^(\w+) server v=(\S+)/.exec(line) ?? [];
   return `${name.toLowerCase()} ${version}`;
 }
 
-/** Of what `parseVersion` gives; an unknown one is the latest. */
+/**
+ * Converts the result of `parseVersion` to a product and version numbers. An unknown version counts as the
+ * latest.
+ */
 export function serverOf(version: string): ServerVersion {
   const numbers = /\d+(?:\.\d+)*/.exec(version)?.[0].split('.').map(Number) ?? [];
   return { product: version.startsWith('valkey') ? 'valkey' : 'redis', version: numbers };

@@ -1,4 +1,7 @@
-/** Records a scenario several times, some clusters side by side, and hands each document on as soon as it is there. */
+/**
+ * Records a scenario several times, with some clusters in parallel, and writes each run result as soon as it
+ * is complete.
+ */
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { RunDocument } from '../../src/domain/document/runDocument.ts';
@@ -12,10 +15,10 @@ import { findPrograms } from './programs.ts';
 import { recordRun, type Studio } from './recordRun.ts';
 import { refuseUnrecordable } from './refusals.ts';
 
-/** Gives the exit status. `tell` gets progress, line by line. */
+/** Returns the exit status. `log` receives progress lines. */
 export async function recordAll(
   request: RecordRequest,
-  tell: (line: string) => void,
+  log: (line: string) => void,
   interrupted: AbortSignal,
 ): Promise<number> {
   const scenario = readScenario(request.path);
@@ -27,42 +30,43 @@ export async function recordAll(
       'error: recording needs network namespaces (root on Linux) or the loopback addresses 127.77.0.1 and above (Linux)',
     );
   }
-  const isPreferred = preferOurselves();
-  const out = request.out === null ? 1 : openFor(request.out);
-  const studio: Studio = {
+  const isRealTime = requestRealTimePriority();
+  const out = request.out === null ? 1 : openOutput(request.out);
+  const context: Studio = {
     scenario,
     programs,
     hasNamespaces,
     interrupted,
-    tell: (seed, text) => tell(`seed ${seed}: ${text}`),
+    tell: (seed, text) => log(`seed ${seed}: ${text}`),
   };
-  const where = hasNamespaces ? 'network namespaces' : 'loopback addresses';
-  const how = isPreferred ? 'real-time priority' : 'no priority';
-  tell(
-    `${programs.version}, ${scenario.name}, ${request.runs} x, ${request.parallel} side by side, ${where}, ${how}`,
+  const networkKind = hasNamespaces ? 'network namespaces' : 'loopback addresses';
+  const priority = isRealTime ? 'real-time priority' : 'no priority';
+  log(
+    `${programs.version}, ${scenario.name}, ${request.runs} x, ${request.parallel} side by side, ${networkKind}, ${priority}`,
   );
-  let allHold = true;
+  let allPassed = true;
   try {
-    await eachSeed(request, async (seed, slot) => {
-      const document = await recordRun(studio, seed, slot);
+    await runInBatches(request, async (seed, slot) => {
+      const document = await recordRun(context, seed, slot);
       writeSync(out, `${JSON.stringify(document)}\n`);
-      for (const text of failuresOf(document)) {
-        allHold = false;
-        tell(`seed ${seed}: ✗ ${text}`);
+      for (const text of failedExpectations(document)) {
+        allPassed = false;
+        log(`seed ${seed}: ✗ ${text}`);
       }
-      tell(`seed ${seed}: recorded, ${document.events.length} events`);
+      log(`seed ${seed}: recorded, ${document.events.length} events`);
     });
   } finally {
     if (request.out !== null) closeSync(out);
   }
-  return allHold ? 0 : 1;
+  return allPassed ? 0 : 1;
 }
 
 /**
- * Whatever else this machine does should not show in the recording; the processes that we start inherit it. Niceness would not
- * do: where Linux groups processes by session, it counts only within the group.
+ * Requests real-time priority, so that other load on the machine does not distort the recording; child
+ * processes inherit it. Niceness is not enough: with Linux autogrouping it only applies within a session.
+ * Returns true on success.
  */
-function preferOurselves(): boolean {
+function requestRealTimePriority(): boolean {
   const { status } = spawnSync('chrt', ['--rr', '--pid', '1', String(process.pid)]);
   return status === 0;
 }
@@ -75,7 +79,7 @@ function readScenario(path: string): Scenario {
   );
 }
 
-function openFor(path: string): number {
+function openOutput(path: string): number {
   try {
     return openSync(path, 'w');
   } catch (error) {
@@ -84,22 +88,22 @@ function openFor(path: string): number {
 }
 
 /**
- * Runs the seeds in rounds of `parallel`: a cluster that starts takes the time of those that are recorded, so all of a round
- * start together. After a failure no more are begun.
+ * Runs the seeds in batches of `parallel`. All clusters of a batch start together, because a starting cluster
+ * takes CPU time from those being recorded. No further batch starts after a failure.
  */
-async function eachSeed(
+async function runInBatches(
   { runs, parallel, seed }: RecordRequest,
   record: (seed: number, slot: number) => Promise<void>,
 ): Promise<void> {
   for (let done = 0; done < runs; done += parallel) {
-    const round = Array.from({ length: Math.min(parallel, runs - done) }, (_, slot) =>
+    const batch = Array.from({ length: Math.min(parallel, runs - done) }, (_, slot) =>
       record(seed + done + slot, slot),
     );
-    const outcomes = await Promise.allSettled(round);
+    const outcomes = await Promise.allSettled(batch);
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
 }
 
-function failuresOf({ expectations }: RunDocument): string[] {
+function failedExpectations({ expectations }: RunDocument): string[] {
   return expectations.filter(({ held }) => !held).map(({ expect, observed }) => `${expect}: ${observed}`);
 }

@@ -1,4 +1,7 @@
-/** Plays one scenario on real processes: start, settle, timeline, end, and what was seen as a run document. */
+/**
+ * Records one run of a scenario on real processes: starts the cluster, lets it settle, runs the timeline and
+ * returns a run result.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +27,7 @@ import { Servers } from './servers.ts';
 import { startDataNodes, startSentinels } from './start.ts';
 import { Timeline } from './timeline.ts';
 
-/** What all runs of a recording share. */
+/** The settings that all runs of a recording share. */
 export interface Studio {
   readonly scenario: Scenario;
   readonly programs: Programs;
@@ -33,7 +36,7 @@ export interface Studio {
   tell(seed: number, text: string): void;
 }
 
-/** A cluster that is up. */
+/** The resources of one running cluster. */
 interface Session {
   readonly studio: Studio;
   readonly plan: Plan;
@@ -41,16 +44,17 @@ interface Session {
   readonly names: Names | null;
   readonly servers: Servers;
   readonly clients: Clients;
-  /** For files of this run. */
+  /** The temporary directory of this run. */
   readonly folder: string;
 }
 
 /**
- * Records one run; `slot` tells it from the runs beside it. Everything that it starts or makes is gone when it ends, however it ends.
- * @throws the interruption's reason, or an Error that says what the system refused.
+ * Records one run. `slot` distinguishes it from parallel runs. All its processes, namespaces and files are
+ * removed when it ends, even after an error.
+ * @throws the abort reason, or an Error that describes the failed system operation.
  */
-export async function recordRun(studio: Studio, seed: number, slot: number): Promise<RunDocument> {
-  const plan = planOf(studio.scenario, seed);
+export async function recordRun(context: Studio, seed: number, slot: number): Promise<RunDocument> {
+  const plan = planOf(context.scenario, seed);
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-record-'));
   const clients = new Clients();
   let network: Network | null = null;
@@ -58,13 +62,13 @@ export async function recordRun(studio: Studio, seed: number, slot: number): Pro
   let servers: Servers | null = null;
   try {
     const machines = plan.looksNamesUp ? [...plan.machines, NAME_SERVER] : plan.machines;
-    network = studio.hasNamespaces
+    network = context.hasNamespaces
       ? await openNamespaces(`sentinelsim-${process.pid}-${slot}`, machines)
       : openLoopback(slot, machines);
     if (plan.looksNamesUp) names = new Names(plan, network, folder);
     await names?.open();
-    servers = new Servers(plan, network, names, studio.programs, folder);
-    return await play({ studio, plan, network, names, servers, clients, folder });
+    servers = new Servers(plan, network, names, context.programs, folder);
+    return await runSession({ studio: context, plan, network, names, servers, clients, folder });
   } finally {
     clients.kill();
     await servers?.killAll();
@@ -74,9 +78,9 @@ export async function recordRun(studio: Studio, seed: number, slot: number): Pro
   }
 }
 
-const BUSY_US = 20_000;
+const LATENESS_WARNING_US = 20_000;
 
-async function play(session: Session): Promise<RunDocument> {
+async function runSession(session: Session): Promise<RunDocument> {
   const { studio, plan, network, names, servers, clients, folder } = session;
   const { scenario } = plan;
   clients.launch(plan, network, folder);
@@ -92,53 +96,53 @@ async function play(session: Session): Promise<RunDocument> {
     return { name: client.name, startUs };
   });
   const addresses = plan.namesToAddresses(network);
-  const nameOf = new Map(plan.machines.map(({ name }) => [network.addressOf(name), name]));
-  const roles = new Roles(plan, servers, nameOf);
+  const namesByAddress = new Map(plan.machines.map(({ name }) => [network.addressOf(name), name]));
+  const roles = new Roles(plan, servers, namesByAddress);
   const timeline = new Timeline({ servers, network, names, roles, addresses }, zeroUs);
   const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs);
-  // What is to happen before time zero happens then.
-  await Promise.all([timeline.play(entries, studio.interrupted), tellStart(session, zeroUs)]);
+  // Timeline entries with negative times run before time zero.
+  await Promise.all([timeline.play(entries, studio.interrupted), logStart(session, zeroUs)]);
   await waitUntil(endUs, studio.interrupted);
-  if (timeline.latenessUs > BUSY_US) {
+  if (timeline.latenessUs > LATENESS_WARNING_US) {
     const lateMs = Math.round(timeline.latenessUs / 1000);
     studio.tell(plan.seed, `this machine is busy: what the timeline does was up to ${lateMs} ms late`);
   }
 
-  const final = await finalViews(plan, servers, nameOf);
+  const final = await finalViews(plan, servers, namesByAddress);
   return documentOf(plan, {
     version: studio.programs.version,
     zeroUs,
     endUs,
-    logged: logged(plan, servers),
+    logged: collectLoggedEvents(plan, servers),
     actions: await timeline.actions(),
-    clients: await seenClients(session, started, final),
+    clients: await observeClients(session, started, final),
     final,
-    names: new Map([...nameOf, ...idsOf(plan, servers)]),
+    names: new Map([...namesByAddress, ...sentinelIds(plan, servers)]),
   });
 }
 
-async function tellStart({ studio, plan }: Session, zeroUs: number): Promise<void> {
+async function logStart({ studio, plan }: Session, zeroUs: number): Promise<void> {
   await waitUntil(zeroUs, studio.interrupted);
   studio.tell(plan.seed, `recording for ${(plan.scenario.durationUs / 1e6).toFixed(1)} s`);
 }
 
-function logged(plan: Plan, servers: Servers): LoggedEvent[] {
+function collectLoggedEvents(plan: Plan, servers: Servers): LoggedEvent[] {
   const exits = servers.exits.map(
     ({ node, atUs, status }): LoggedEvent => ({ atUs, node, event: 'exited', message: String(status) }),
   );
   return [...plan.nodes.flatMap(({ name }) => readLog(servers.log(name), name)), ...exits];
 }
 
-function idsOf(plan: Plan, servers: Servers): [string, string][] {
+function sentinelIds(plan: Plan, servers: Servers): [string, string][] {
   return plan.scenario.deployment.sentinels.flatMap(({ name }): [string, string][] => {
     const id = servers.idOf(name);
     return id === null ? [] : [[id, name]];
   });
 }
 
-const KEYS_WITHIN_MS = 60_000;
+const KEY_CHECK_TIMEOUT_MS = 60_000;
 
-async function seenClients(
+async function observeClients(
   { clients, servers }: Session,
   started: readonly { readonly name: string; readonly startUs: number }[],
   final: readonly FinalView[],
@@ -150,14 +154,17 @@ async function seenClients(
   const received = ended.flatMap(({ state }) => state.received?.texts ?? []);
   return Promise.all(
     ended.map(async ({ state, startUs }) => {
-      const kept = master === null ? null : await keptBy(servers, master, state, received);
+      const kept = master === null ? null : await findSurvivingWrites(servers, master, state, received);
       return { state, startUs, kept };
     }),
   );
 }
 
-/** Those of the client's acknowledged keys that the master has; of its jobs, those too that somebody got. */
-async function keptBy(
+/**
+ * Returns the client's acknowledged writes that survived: the keys that the master has or, for jobs, those
+ * still queued or already consumed.
+ */
+async function findSurvivingWrites(
   servers: Servers,
   master: string,
   state: WriteRecord,
@@ -168,12 +175,12 @@ async function keptBy(
   if (keys.length === 0 || command === 'PUBLISH') return new Set(keys);
   if (command === 'RPUSH') {
     const [queue] =
-      (await converse(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEYS_WITHIN_MS)) ?? [];
+      (await converse(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEY_CHECK_TIMEOUT_MS)) ?? [];
     return new Set([...received, ...textsOf(queue!)].filter((text) => text !== null));
   }
   const requests = keys.map((key) => ['EXISTS', key]);
-  const replies = await converse(servers.controlOf(master), requests, KEYS_WITHIN_MS);
+  const replies = await converse(servers.controlOf(master), requests, KEY_CHECK_TIMEOUT_MS);
   if (replies === null) throw new Error(`${master} did not answer when it was asked for its keys`);
-  const isThere = (reply: Reply | undefined) => reply?.kind === 'integer' && reply.value === 1;
-  return new Set(keys.filter((_, index) => isThere(replies[index])));
+  const exists = (reply: Reply | undefined) => reply?.kind === 'integer' && reply.value === 1;
+  return new Set(keys.filter((_, index) => exists(replies[index])));
 }

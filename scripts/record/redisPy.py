@@ -1,4 +1,4 @@
-"""An application of a recording that goes through redis-py. Speaks with the recorder as recordClient.ts does."""
+"""A recorded application that uses redis-py. It talks to the recorder with the same protocol as recordClient.ts."""
 
 import json
 import os
@@ -32,7 +32,7 @@ def kind_of(error):
 
 
 def keywords(options, name):
-    """What a scenario says for a call; it has names and texts where redis-py wants the things."""
+    """Return the keyword arguments for the call `name`, with the scenario's strings converted to Python objects."""
     given = dict(options.get(name, {}))
     if "retry_on_error" in given:
         given["retry_on_error"] = [getattr(exceptions, each) for each in given["retry_on_error"]]
@@ -62,7 +62,7 @@ def run(start, record):
     next_us = start["startUs"]
     while next_us < start["endUs"]:
         time.sleep(max(0, next_us - now_us()) / 1e6)
-        # As in the simulation, one write that is late makes all later ones late.
+        # As in the simulation, a late write delays all later writes.
         next_us = now_us() + spec["writeUs"]
         sequence = record["sequence"]
         try:
@@ -82,7 +82,7 @@ def run(start, record):
 
 
 def run_or_end(start, record):
-    # A program that has died would look like one whose outage never ends.
+    # Exit with an error, because a crashed application would otherwise look like an endless outage.
     try:
         run(start, record)
     except Exception:
@@ -105,7 +105,8 @@ def take_job(client, task, record):
 
 
 def listen(client, task, record):
-    # One that has failed cannot be used again, and if it is not closed, its end may block the next one for ever.
+    # Use a new PubSub object for each attempt and always close it: a failed one cannot be reused, and
+    # finalizing an unclosed one can block the next subscription forever.
     def call(_key):
         with client.pubsub() as subscription:
             subscription.subscribe(task["name"])

@@ -1,8 +1,11 @@
-/** RESP2 on a byte stream: requests as arrays of bulk strings, replies as the models' own values. */
+/**
+ * RESP2 encoding and decoding: requests are arrays of bulk strings, and replies become the models' `Reply`
+ * values.
+ */
 import type { Reply } from '../../models/commands.ts';
 
-export function encodeRequest(words: readonly string[]): string {
-  return `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`;
+export function encodeRequest(args: readonly string[]): string {
+  return `*${args.length}\r\n${args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('')}`;
 }
 
 interface Parsed {
@@ -10,11 +13,11 @@ interface Parsed {
   readonly end: number;
 }
 
-/** Takes bytes as they come and gives each reply when its last byte is there. */
+/** An incremental parser that takes chunks of bytes and returns each reply once it is complete. */
 export class ReplyReader {
   #bytes: Buffer = Buffer.alloc(0);
 
-  /** @throws Error when the bytes are not RESP2. */
+  /** @throws Error if the bytes are not RESP2. */
   read(chunk: Buffer): Reply[] {
     this.#bytes = this.#bytes.length === 0 ? chunk : Buffer.concat([this.#bytes, chunk]);
     const replies: Reply[] = [];
@@ -27,7 +30,7 @@ export class ReplyReader {
     return replies;
   }
 
-  /** Null: the reply is not complete yet. */
+  /** Returns null if the reply is not complete yet. */
   #parse(from: number): Parsed | null {
     const lineEnd = this.#bytes.indexOf('\r\n', from);
     if (lineEnd < 0) return null;

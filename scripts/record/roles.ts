@@ -1,4 +1,4 @@
-/** Who is what at an instant, found by asking the nodes. */
+/** Resolves timeline targets such as `@master` and `@leader` to node names, by querying the running nodes. */
 import type { RespJson } from '../../src/domain/document/runDocument.ts';
 import type { Target } from '../../src/domain/scenario/scenario.ts';
 import { ask } from './control.ts';
@@ -6,28 +6,28 @@ import { readLog } from './logEvents.ts';
 import type { Plan } from './plan.ts';
 import type { Servers } from './servers.ts';
 
-/** A process that is busy must not hold up the timeline. */
-const ROLE_WITHIN_MS = 100;
+/** A short timeout, so that a busy process does not delay the timeline. */
+const QUERY_TIMEOUT_MS = 100;
 
 export class Roles {
   readonly #plan: Plan;
   readonly #servers: Servers;
-  /** Real address → name. */
-  readonly #nameOf: ReadonlyMap<string, string>;
+  /** Maps a real address to a node name. */
+  readonly #namesByAddress: ReadonlyMap<string, string>;
 
-  constructor(plan: Plan, servers: Servers, nameOf: ReadonlyMap<string, string>) {
+  constructor(plan: Plan, servers: Servers, namesByAddress: ReadonlyMap<string, string>) {
     this.#plan = plan;
     this.#servers = servers;
-    this.#nameOf = nameOf;
+    this.#namesByAddress = namesByAddress;
   }
 
-  /** Names of nodes and clients, each once. */
+  /** Returns the node and client names that a target stands for, without duplicates. */
   async resolve(target: Target): Promise<string[]> {
-    const names = await Promise.all(target.map((word) => this.#resolveWord(word)));
+    const names = await Promise.all(target.map((selector) => this.#resolveSelector(selector)));
     return [...new Set(names.flat())];
   }
 
-  /** Machines of nodes and clients. */
+  /** Returns the machines that these nodes and clients run on. */
   machinesOf(names: readonly string[]): string[] {
     const machines = names.map(
       (name) => this.#plan.clients.find((each) => each.name === name)?.machine ?? name,
@@ -35,9 +35,9 @@ export class Roles {
     return [...new Set(machines)];
   }
 
-  async #resolveWord(word: string): Promise<readonly string[]> {
+  async #resolveSelector(selector: string): Promise<readonly string[]> {
     const { redis, sentinels, boxes } = this.#plan.scenario.deployment;
-    switch (word) {
+    switch (selector) {
       case '@master':
         return [(await this.#currentMaster()) ?? redis[0]!.name];
       case '@replicas':
@@ -47,24 +47,27 @@ export class Roles {
       case '@leader':
         return [this.#lastLeader() ?? sentinels[0]!.name];
       default:
-        return boxes.get(word) ?? [word];
+        return boxes.get(selector) ?? [selector];
     }
   }
 
-  /** The node that most sentinels name as (the first) master; otherwise the first node that is one. */
+  /**
+   * Returns the node that most Sentinels report for their first monitored master or, failing that, the first
+   * server whose role is master.
+   */
   async #currentMaster(): Promise<string | null> {
     const counts = new Map<string, number>();
-    const named = await Promise.all(
+    const replies = await Promise.all(
       this.#plan.scenario.deployment.sentinels.map(({ name, config }) =>
         this.#ask(name, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', config.masters[0]?.name ?? '']),
       ),
     );
-    for (const reply of named) {
-      const name = Array.isArray(reply) ? this.#nameOf.get(String(reply[0])) : undefined;
+    for (const reply of replies) {
+      const name = Array.isArray(reply) ? this.#namesByAddress.get(String(reply[0])) : undefined;
       if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + 1);
     }
-    const [most] = [...counts].sort((a, b) => b[1] - a[1]);
-    return most?.[0] ?? (await this.#redisWithRole('master'))[0] ?? null;
+    const [top] = [...counts].sort((a, b) => b[1] - a[1]);
+    return top?.[0] ?? (await this.#redisWithRole('master'))[0] ?? null;
   }
 
   async #redisWithRole(role: 'master' | 'slave'): Promise<string[]> {
@@ -76,8 +79,8 @@ export class Roles {
     });
   }
 
-  async #ask(name: string, words: readonly string[]): Promise<RespJson> {
-    return this.#servers.isAwake(name) ? ask(this.#servers.controlOf(name), words, ROLE_WITHIN_MS) : null;
+  async #ask(name: string, args: readonly string[]): Promise<RespJson> {
+    return this.#servers.isAwake(name) ? ask(this.#servers.controlOf(name), args, QUERY_TIMEOUT_MS) : null;
   }
 
   #lastLeader(): string | undefined {

@@ -1,4 +1,7 @@
-/** The Redis and Sentinel processes of a recording: started on their machines, signalled, and ended for good at the end. */
+/**
+ * The Redis and Sentinel processes of a recording: starts them on their machines, signals them and kills them
+ * at the end.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +14,7 @@ import type { Network } from './network.ts';
 import type { Plan } from './plan.ts';
 import { type Programs, serverOf } from './programs.ts';
 
-/** A process that ended although nobody killed it. */
+/** A process exit that was not caused by SIGKILL. */
 export interface Exit {
   readonly node: string;
   readonly atUs: number;
@@ -24,7 +27,7 @@ export class Servers {
   readonly #network: Network;
   readonly #programs: Programs;
   readonly #folder: string;
-  /** Null: nodes know each other by address. */
+  /** Null if the nodes are configured with addresses instead of hostnames. */
   readonly #names: Names | null;
   readonly #children = new Map<string, ChildProcess>();
   readonly #paused = new Set<string>();
@@ -42,32 +45,32 @@ export class Servers {
 
   #writeFiles(node: RedisNode | SentinelNode, resolve: Resolve): void {
     mkdirSync(this.#folderOf(node.name));
-    const place: Place = {
+    const location: Place = {
       folder: this.#folderOf(node.name),
       socketPath: this.#socketOf(node.name),
       bind: this.#network.hasNamespaces ? null : this.#network.addressOf(node.name),
     };
     const lines =
       node.kind === 'redis'
-        ? redisConfLines(node.config, place, resolve)
-        : sentinelConfLines(node.config, place, resolve);
-    const known = knownTo(serverOf(this.#programs.version), lines);
-    writeFileSync(this.#confOf(node.name), `${known.join('\n')}\n`);
+        ? redisConfLines(node.config, location, resolve)
+        : sentinelConfLines(node.config, location, resolve);
+    const supported = knownTo(serverOf(this.#programs.version), lines);
+    writeFileSync(this.#confOf(node.name), `${supported.join('\n')}\n`);
   }
 
-  /** Starts the node's process; one that runs is left alone. */
+  /** Starts the node's process, unless it is already running. */
   start(name: string): void {
     if (this.isRunning(name)) return;
-    // Redis itself unlinks its socket only when it ends in peace.
+    // Redis removes its socket file only on a clean shutdown.
     rmSync(this.#socketOf(name), { force: true });
     const { kind } = this.node(name);
     const program = kind === 'redis' ? this.#programs.server : this.#programs.sentinel;
-    const own: [string, string[]] = [program, [this.#confOf(name)]];
-    const [file, words] = this.#network.command(name, ...(this.#names?.command(...own) ?? own));
+    const command: [string, string[]] = [program, [this.#confOf(name)]];
+    const [file, args] = this.#network.command(name, ...(this.#names?.command(...command) ?? command));
     const log = openSync(this.logOf(name), 'a');
-    const child = spawn(file, words, {
+    const child = spawn(file, args, {
       cwd: this.#folderOf(name),
-      // Logs are read as UTC.
+      // Log timestamps are parsed as UTC.
       env: { PATH: process.env.PATH, TZ: 'UTC' },
       stdio: ['ignore', log, log],
       detached: true,
@@ -87,7 +90,7 @@ export class Servers {
     else if (signal === 'SIGCONT') this.#paused.delete(name);
   }
 
-  /** SIGTERM, and SIGKILL when the node's grace period is over. */
+  /** Sends SIGTERM, then SIGKILL after the node's grace period. */
   stop(name: string): void {
     const child = this.#children.get(name);
     if (child === undefined || !this.isRunning(name)) return;
@@ -101,12 +104,12 @@ export class Servers {
     return child !== undefined && child.exitCode === null && child.signalCode === null;
   }
 
-  /** Runs and is not stopped by SIGSTOP: it answers. */
+  /** True if the process is running and not paused by SIGSTOP. */
   isAwake(name: string): boolean {
     return this.isRunning(name) && !this.#paused.has(name);
   }
 
-  /** Kills whatever runs and waits for its end. */
+  /** Kills all running processes and waits for them to exit. */
   async killAll(): Promise<void> {
     const running = [...this.#children].filter(([name]) => this.isRunning(name));
     await Promise.all(
@@ -132,7 +135,7 @@ export class Servers {
     return existsSync(this.logOf(name)) ? readFileSync(this.logOf(name), 'utf8') : '';
   }
 
-  /** A sentinel's own id, which it writes into its file at its first start. */
+  /** Returns a Sentinel's id, which it writes to its configuration file on first start. Null before that. */
   idOf(name: string): string | null {
     return /^sentinel myid "?([0-9a-f]{40})/m.exec(readFileSync(this.#confOf(name), 'utf8'))?.[1] ?? null;
   }

@@ -1,4 +1,4 @@
-/** The host of a client model in real time: its connections are TCP sockets, its clock is the machine's. */
+/** A `Host` that runs a client model in real time, with TCP sockets and the machine's clock. */
 import { createConnection, type Socket } from 'node:net';
 import type { Message, Request } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
@@ -9,14 +9,16 @@ import { pushOf } from './clientWire.ts';
 import { nowUs } from './clock.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
-/** What a process is started with; plain data. */
+/** The JSON-serialisable start parameters of a client process. */
 export interface SocketProcess<Spec> {
   readonly spec: Spec;
   readonly name: string;
   readonly address: string;
-  /** Bind outgoing connections to `address`: where several nodes share one network. */
+  /**
+   * If true, outgoing connections bind to `address`. Needed when several nodes share one network namespace.
+   */
   readonly bindsAddress: boolean;
-  /** Host name → address. */
+  /** Pairs of hostname and address. */
   readonly names: readonly (readonly [string, string])[];
   readonly seed: number;
 }
@@ -37,9 +39,9 @@ const FAILURES: Readonly<Record<string, ConnectFailure>> = {
   ENETUNREACH: 'unreachable',
 };
 const TIMER_LATENESS_MS = 1;
-/** A model draws how late its program's timers are; so much of what this host adds does not come on top of it. */
+/** The model adds its own random timer delay, so up to this much real timer delay is hidden from it. */
 const ABSORBED_LATENESS_US = 1000;
-const NUMERIC = /^\d+(\.\d+){3}$/;
+const IPV4_ADDRESS = /^\d+(\.\d+){3}$/;
 
 export class SocketHost<Spec, State> implements Host {
   readonly #process: SocketProcess<Spec>;
@@ -49,7 +51,7 @@ export class SocketHost<Spec, State> implements Host {
   readonly #streams = new Map<string, RandomStream>();
   #lastConnection = 0;
   #wakeAtUs = Number.POSITIVE_INFINITY;
-  /** While a timer's stimulus is handled: when it happens for the model. */
+  /** While a timer is being handled, the time that the model sees. Null otherwise. */
   #timerUs: number | null = null;
   #cancelWake: () => void = () => {};
   #stopped = false;
@@ -65,12 +67,12 @@ export class SocketHost<Spec, State> implements Host {
     this.#state = this.#behaviour.boot(this.#process.spec, null, this);
   }
 
-  /** Of a booted process. */
+  /** The model's state. Valid only after `boot`. */
   get state(): State {
     return this.#state!;
   }
 
-  /** Ends all connections and timers; gives the state as it is now. */
+  /** Closes all connections, cancels the timers and returns the current state. */
   stop(): State {
     this.#stopped = true;
     this.#cancelWake();
@@ -97,7 +99,7 @@ export class SocketHost<Spec, State> implements Host {
   }
 
   resolve(hostName: string): string | null {
-    return NUMERIC.test(hostName) ? hostName : (this.#names.get(hostName) ?? null);
+    return IPV4_ADDRESS.test(hostName) ? hostName : (this.#names.get(hostName) ?? null);
   }
 
   connect(address: string, port: number): ConnectionId {
@@ -127,9 +129,9 @@ export class SocketHost<Spec, State> implements Host {
   send(id: ConnectionId, message: Message): void {
     const connection = this.#connections.get(id);
     if (connection === undefined) return;
-    const words = requestWords(message as Request);
-    if (words[0] === 'SUBSCRIBE') connection.subscribed = true;
-    connection.socket.write(encodeRequest(words));
+    const args = requestWords(message as Request);
+    if (args[0] === 'SUBSCRIBE') connection.subscribed = true;
+    connection.socket.write(encodeRequest(args));
   }
 
   close(id: ConnectionId): void {
@@ -153,7 +155,7 @@ export class SocketHost<Spec, State> implements Host {
   }
 
   announce(_event: EventName, _message: string): void {
-    // A client announces nothing that a run document holds.
+    // Clients emit no events that a run result contains.
   }
 
   stall(_durationUs: number): void {
@@ -186,20 +188,21 @@ export class SocketHost<Spec, State> implements Host {
     this.stop();
   }
 
-  // --- Stimuli ---------------------------------------------------------------------------------------------------
+  // --- Timer and socket events ----------------------------------------------------------------------------------
 
   #arm(): void {
     this.#cancelWake();
     this.#cancelWake = () => {};
     if (this.#stopped || this.#wakeAtUs === Number.POSITIVE_INFINITY) return;
-    // Node's timers fire a millisecond or so late, the model's write slots 0.55 ms: the rest is waited for turn by turn.
-    const leftMs = Math.floor((this.#wakeAtUs - nowUs()) / 1000) - TIMER_LATENESS_MS;
-    if (leftMs >= 1) {
-      const timer = setTimeout(() => this.#onTimer(), leftMs);
+    // Node.js timers fire about 1 ms late, more than the model's 0.55 ms per write, so the last millisecond
+    // is polled with setImmediate.
+    const remainingMs = Math.floor((this.#wakeAtUs - nowUs()) / 1000) - TIMER_LATENESS_MS;
+    if (remainingMs >= 1) {
+      const timer = setTimeout(() => this.#onTimer(), remainingMs);
       this.#cancelWake = () => clearTimeout(timer);
     } else {
-      const turn = setImmediate(() => this.#onTimer());
-      this.#cancelWake = () => clearImmediate(turn);
+      const immediate = setImmediate(() => this.#onTimer());
+      this.#cancelWake = () => clearImmediate(immediate);
     }
   }
 

@@ -1,4 +1,4 @@
-/** Carries out a scenario's timeline on real processes, and notes what was done when. */
+/** Runs a scenario's timeline on real processes and records each action with its time. */
 
 import { argumentsOf } from '../../src/domain/document/actions/descriptions.ts';
 import type { RespJson, RunAction } from '../../src/domain/document/runDocument.ts';
@@ -11,41 +11,43 @@ import { type CutChange, Cuts, type Network } from './network.ts';
 import type { Roles } from './roles.ts';
 import type { Servers } from './servers.ts';
 
-/** The cluster that a timeline acts on. */
+/** The running cluster that a timeline acts on. */
 export interface Stage {
   readonly servers: Servers;
   readonly network: Network;
-  /** Null: nodes know each other by address. */
+  /** Null if the nodes are configured with addresses instead of hostnames. */
   readonly names: Names | null;
   readonly roles: Roles;
-  /** Host name → address. */
+  /** Maps a hostname to its address. */
   readonly addresses: ReadonlyMap<string, string>;
 }
 
 interface Step {
   readonly atUs: number;
   readonly verb: Action;
-  /** The step whose effect this one takes back. */
+  /** The earlier step that this step reverts. Null for a regular step. */
   readonly undoes: Step | null;
 }
 
-interface Done extends Omit<RunAction, 'reply'> {
+interface PerformedAction extends Omit<RunAction, 'reply'> {
   readonly reply?: Promise<RespJson>;
 }
 
 type Groups = readonly (readonly string[])[];
 
 export class Timeline {
-  readonly #stage: Stage;
-  readonly #cuts = new Cuts();
+  readonly #cluster: Stage;
+  readonly #partitions = new Cuts();
   readonly #zeroUs: number;
-  readonly #done: Done[] = [];
+  readonly #performed: PerformedAction[] = [];
   readonly #targets = new Map<Step, Groups>();
-  /** How late the latest step was, in microseconds: a busy machine's recording is worth less. */
+  /**
+   * The largest delay of any step so far. A large delay means a busy machine and a less reliable recording.
+   */
   latenessUs = 0;
 
-  constructor(stage: Stage, zeroUs: number) {
-    this.#stage = stage;
+  constructor(cluster: Stage, zeroUs: number) {
+    this.#cluster = cluster;
     this.#zeroUs = zeroUs;
   }
 
@@ -53,20 +55,20 @@ export class Timeline {
     for (const step of stepsOf(entries)) {
       await waitUntil(this.#zeroUs + step.atUs, interrupted);
       this.latenessUs = Math.max(this.latenessUs, nowUs() - this.#zeroUs - step.atUs);
-      await this.#carryOut(step);
+      await this.#runStep(step);
     }
   }
 
-  /** What was done, with the replies to commands. */
+  /** Returns the actions performed, with the replies to commands. */
   async actions(): Promise<RunAction[]> {
     return Promise.all(
-      this.#done.map(async ({ reply, ...action }) =>
+      this.#performed.map(async ({ reply, ...action }) =>
         reply === undefined ? action : { ...action, reply: await reply },
       ),
     );
   }
 
-  async #carryOut(step: Step): Promise<void> {
+  async #runStep(step: Step): Promise<void> {
     const { verb, undoes } = step;
     const groups = undoes === null ? await this.#resolve(verb) : this.#targets.get(undoes)!;
     this.#targets.set(step, groups);
@@ -74,105 +76,113 @@ export class Timeline {
     else await this.#undo(verb, groups);
   }
 
-  #resolve(verb: Action): Promise<Groups> {
-    const targets = 'groups' in verb ? (verb.groups ?? []) : 'target' in verb ? [verb.target] : [];
-    return Promise.all(targets.map((target) => this.#stage.roles.resolve(target)));
+  #resolve(action: Action): Promise<Groups> {
+    const targets = 'groups' in action ? (action.groups ?? []) : 'target' in action ? [action.target] : [];
+    return Promise.all(targets.map((target) => this.#cluster.roles.resolve(target)));
   }
 
-  #note(action: Action['do'], args: RunAction['args'], atUs = nowUs()): void {
-    this.#done.push({ t: toMs(atUs - this.#zeroUs), do: action, args });
+  #record(action: Action['do'], args: RunAction['args'], atUs = nowUs()): void {
+    this.#performed.push({ t: toMs(atUs - this.#zeroUs), do: action, args });
   }
 
-  async #apply(verb: Action, groups: Groups): Promise<void> {
-    const { servers, network } = this.#stage;
+  async #apply(action: Action, groups: Groups): Promise<void> {
+    const { servers, network } = this.#cluster;
     const [names = []] = groups;
-    const machines = this.#stage.roles.machinesOf(names);
-    switch (verb.do) {
+    const machines = this.#cluster.roles.machinesOf(names);
+    switch (action.do) {
       case 'kill':
-        return this.#each(verb.do, names, (name) => servers.signal(name, 'SIGKILL'));
+        return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGKILL'));
       case 'stop':
-        return this.#each(verb.do, names, (name) => servers.stop(name));
+        return this.#applyToEach(action.do, names, (name) => servers.stop(name));
       case 'start':
-        return this.#each(verb.do, names, (name) => servers.start(name));
+        return this.#applyToEach(action.do, names, (name) => servers.start(name));
       case 'pause':
-        return this.#each(verb.do, names, (name) => servers.signal(name, 'SIGSTOP'));
+        return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGSTOP'));
       case 'resume':
-        return this.#each(verb.do, names, (name) => servers.signal(name, 'SIGCONT'));
+        return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGCONT'));
       case 'isolate':
         await network.isolate(machines);
-        return this.#note(verb.do, names);
+        return this.#record(action.do, names);
       case 'rejoin':
         await network.rejoin(machines);
-        return this.#note(verb.do, names);
+        return this.#record(action.do, names);
       case 'cut':
       case 'cut-one-way':
-        await this.#cut(groups, 1, verb.do === 'cut');
-        return this.#note(verb.do, groups);
+        await this.#cut(groups, 1, action.do === 'cut');
+        return this.#record(action.do, groups);
       case 'heal':
         await this.#heal(groups);
-        return this.#note(verb.do, groups);
+        return this.#record(action.do, groups);
       case 'command':
-        return this.#command(names, verb.words);
+        return this.#command(names, action.words);
       case 'names':
-        await this.#stage.names!.set(machines, verb.afterUs);
-        return this.#note(verb.do, argumentsOf(verb, groups));
+        await this.#cluster.names!.set(machines, action.afterUs);
+        return this.#record(action.do, argumentsOf(action, groups));
       default:
-        throw new Error(`${verb.do} cannot be recorded`);
+        throw new Error(`${action.do} cannot be recorded`);
     }
   }
 
-  async #undo(verb: Action, groups: Groups): Promise<void> {
-    switch (verb.do) {
+  async #undo(action: Action, groups: Groups): Promise<void> {
+    switch (action.do) {
       case 'pause':
         return this.#apply({ do: 'resume', target: [] }, groups);
       case 'isolate':
         return this.#apply({ do: 'rejoin', target: [] }, groups);
       case 'cut':
       case 'cut-one-way':
-        await this.#cut(groups, -1, verb.do === 'cut');
-        return this.#note('heal', groups);
+        await this.#cut(groups, -1, action.do === 'cut');
+        return this.#record('heal', groups);
       case 'names':
-        return this.#apply({ ...verb, afterUs: verb.afterUs === null ? 0 : null }, groups);
+        return this.#apply({ ...action, afterUs: action.afterUs === null ? 0 : null }, groups);
       default:
-        throw new Error(`${verb.do} cannot be undone`);
+        throw new Error(`${action.do} cannot be undone`);
     }
   }
 
-  /** A signal or a start takes effect while it is sent: it is noted with the time before. */
-  #each(action: Action['do'], names: readonly string[], act: (name: string) => void): void {
+  /**
+   * Applies a signal or start to each node. It takes effect during the call, so the time before the call is
+   * recorded.
+   */
+  #applyToEach(action: Action['do'], names: readonly string[], act: (name: string) => void): void {
     const atUs = nowUs();
     for (const name of names) act(name);
-    this.#note(action, names, atUs);
+    this.#record(action, names, atUs);
   }
 
   async #cut(groups: Groups, by: 1 | -1, bothWays: boolean): Promise<void> {
-    const [from, to] = groups.map((names) => this.#stage.roles.machinesOf(names));
-    await this.#changePaths(this.#cuts.change(from!, to!, by, bothWays));
+    const [from, to] = groups.map((names) => this.#cluster.roles.machinesOf(names));
+    await this.#changePaths(this.#partitions.change(from!, to!, by, bothWays));
   }
 
   async #heal(groups: Groups): Promise<void> {
-    const [left, right] = groups.map((names) => this.#stage.roles.machinesOf(names));
-    await this.#changePaths(left === undefined ? this.#cuts.clearAll() : this.#cuts.clear(left, right!));
+    const [left, right] = groups.map((names) => this.#cluster.roles.machinesOf(names));
+    await this.#changePaths(
+      left === undefined ? this.#partitions.clearAll() : this.#partitions.clear(left, right!),
+    );
   }
 
   async #changePaths({ blocked, opened }: CutChange): Promise<void> {
-    const { network } = this.#stage;
+    const { network } = this.#cluster;
     if (blocked.length > 0) await network.block(blocked, true);
     if (opened.length > 0) await network.block(opened, false);
   }
 
-  /** The timeline does not wait for the reply. */
-  #command(names: readonly string[], words: readonly string[]): void {
-    const { servers, addresses } = this.#stage;
+  /** Sends a command to each node without waiting for the reply. */
+  #command(names: readonly string[], args: readonly string[]): void {
+    const { servers, addresses } = this.#cluster;
     for (const name of names) {
       const atUs = nowUs();
-      const reply = ask(servers.controlOf(name), withAddresses(words, addresses));
-      this.#done.push({ t: toMs(atUs - this.#zeroUs), do: 'command', args: [name, ...words], reply });
+      const reply = ask(servers.controlOf(name), withAddresses(args, addresses));
+      this.#performed.push({ t: toMs(atUs - this.#zeroUs), do: 'command', args: [name, ...args], reply });
     }
   }
 }
 
-/** Entries and what takes them back, in order of time; those of one time in the order of their making. */
+/**
+ * Expands the entries into steps, with an undo step for each entry that has a duration. Steps are sorted by
+ * time, and ties keep their order.
+ */
 function stepsOf(entries: readonly TimelineEntry[]): Step[] {
   const steps = entries.flatMap(({ atUs, verb }): Step[] => {
     const step: Step = { atUs, verb, undoes: null };
@@ -182,10 +192,13 @@ function stepsOf(entries: readonly TimelineEntry[]): Step[] {
   return steps.sort((a, b) => a.atUs - b.atUs);
 }
 
-const NAMING_COMMANDS = new Set(['REPLICAOF', 'SLAVEOF', 'FAILOVER', 'SENTINEL']);
+const ADDRESS_COMMANDS = new Set(['REPLICAOF', 'SLAVEOF', 'FAILOVER', 'SENTINEL']);
 
-/** Real nodes need not know each other by name: the commands that take an address get one. */
-function withAddresses(words: readonly string[], addresses: ReadonlyMap<string, string>): string[] {
-  if (!NAMING_COMMANDS.has(words[0]!.toUpperCase())) return [...words];
-  return words.map((word, index) => (index === 0 ? word : (addresses.get(word) ?? word)));
+/**
+ * Replaces hostnames with addresses in commands that take an address, because real nodes may be unable to
+ * resolve each other's names.
+ */
+function withAddresses(args: readonly string[], addresses: ReadonlyMap<string, string>): string[] {
+  if (!ADDRESS_COMMANDS.has(args[0]!.toUpperCase())) return [...args];
+  return args.map((arg, index) => (index === 0 ? arg : (addresses.get(arg) ?? arg)));
 }

@@ -1,13 +1,13 @@
-/** Applications that write through real client libraries wait as long as in some of their seeds, and lose as many writes. */
+/** Compares the outages and lost writes of applications with real client libraries against the simulation. */
 import { expect, test } from 'vitest';
 import { compareOutages, mediansAgree, seedsFor } from './outages.ts';
 import { readRuns, scenarioOf } from './recordings.ts';
 
-/** Long enough for any machine. */
-const PATIENCE_MS = 600_000;
+/** Long enough for a slow machine. */
+const TIMEOUT_MS = 600_000;
 
 test.each(['clients-crash', 'clients-freeze', 'clients-unreachable', 'clients-pools', 'clients-quiet'])(
-  '%s: every recorded outage is among the simulated ones, and the medians agree',
+  '%s: every recorded outage is within the simulated range, and the medians agree',
   (name) => {
     const compared = compareOutages(scenarioOf(name), readRuns(name), seedsFor(name));
     expect(compared.flatMap(({ client, outside }) => outside.map((outage) => ({ client, outage })))).toEqual(
@@ -15,5 +15,5 @@ test.each(['clients-crash', 'clients-freeze', 'clients-unreachable', 'clients-po
     );
     expect(compared.filter((outage) => !mediansAgree(outage)).map(({ client }) => client)).toEqual([]);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

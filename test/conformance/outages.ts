@@ -1,4 +1,6 @@
-/** How long applications could not write, and what they lost: recordings against seeds of the same scenario. */
+/**
+ * Compares the write outages and lost writes of recorded applications with simulations of the same scenario.
+ */
 
 import { actOf, meaningOf } from '../../src/domain/document/actions/actions.ts';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
@@ -17,30 +19,30 @@ export interface ComparedOutage {
   readonly client: string;
   readonly recorded: readonly Outage[];
   readonly simulated: readonly Outage[];
-  /** Recorded ones that no seed reaches, with a fault as long as theirs. */
+  /** The recorded outages outside the range of all seeds, simulated with the same fault duration. */
   readonly outside: readonly Outage[];
 }
 
-/** One of four failovers in `clients-pools` came sooner than nearly all others do. */
+/** One of the four recorded failovers in `clients-pools` was faster than almost all simulated ones. */
 const SEEDS: Readonly<Record<string, number>> = { 'clients-pools': 250 };
 
-/** So many seeds have an outage like each that was recorded. */
+/** The number of seeds needed to cover every recorded outage of a scenario. */
 export const seedsFor = (scenario: string): number => SEEDS[scenario] ?? 100;
 
-/** The beginning and the end of a recorded fault are known to some milliseconds. */
-const RECORDED_WITHIN_MS = 5;
+/** The precision with which the start and end of a recorded fault are known. */
+const RECORDING_PRECISION_MS = 5;
 
 export function compareOutages(
   scenario: Scenario,
   recordings: readonly RecordedRun[],
   seeds: number,
 ): ComparedOutage[] {
-  const played = new Map<string, ReadonlyMap<string, Outage[]>>();
+  const simulatedByTimeline = new Map<string, ReadonlyMap<string, Outage[]>>();
   const pairs = recordings.map((recording) => {
-    const timeline = scenario.timeline.map((entry) => asLongAs(recording, entry));
+    const timeline = scenario.timeline.map((entry) => withRecordedDuration(recording, entry));
     const key = JSON.stringify(timeline);
-    const simulated = played.get(key) ?? play({ ...scenario, timeline }, seeds);
-    played.set(key, simulated);
+    const simulated = simulatedByTimeline.get(key) ?? simulateOutages({ ...scenario, timeline }, seeds);
+    simulatedByTimeline.set(key, simulated);
     return { recorded: outagesOf(recording), simulated };
   });
   return scenario.clients.map(({ name }) => {
@@ -50,35 +52,38 @@ export function compareOutages(
     return {
       client: name,
       recorded: known.map(({ recorded }) => recorded.get(name)!),
-      simulated: [...played.values()].flatMap((runs) => runs.get(name)!),
+      simulated: [...simulatedByTimeline.values()].flatMap((runs) => runs.get(name)!),
       outside: known.filter(isOutside).map(({ recorded }) => recorded.get(name)!),
     };
   });
 }
 
-/** Recorders wake late: a fault that ends by itself lasts as long as it did in the recording. */
-function asLongAs({ actions = [] }: RecordedRun, { atUs, verb }: TimelineEntry): TimelineEntry {
+/** Gives a timed fault the duration that it had in the recording, because the recorder wakes late. */
+function withRecordedDuration({ actions = [] }: RecordedRun, { atUs, verb }: TimelineEntry): TimelineEntry {
   const begun = actions.find((action) => action.do === verb.do);
   const endedBy = meaningOf(actOf(verb))?.endedBy;
   const ended = actions.find((action) => action.do === endedBy && action.t > (begun?.t ?? 0));
   if (forUsOf(verb) === null || begun === undefined || ended === undefined) return { atUs, verb };
-  const forMs = Math.round((ended.t - begun.t) / RECORDED_WITHIN_MS) * RECORDED_WITHIN_MS;
+  const forMs = Math.round((ended.t - begun.t) / RECORDING_PRECISION_MS) * RECORDING_PRECISION_MS;
   return { atUs, verb: { ...verb, forUs: forMs * 1000 } as typeof verb };
 }
 
-/** A gap that begins earlier before the fault than any write takes is the machine's doing. */
-const BEFORE_FAULT_MS = -200;
+/**
+ * A gap that starts earlier than this, relative to the fault, is caused by the recording machine and is
+ * ignored.
+ */
+const EARLIEST_GAP_START_MS = -200;
 
 function outagesOf({ clients }: RecordedRun): ReadonlyMap<string, Outage> {
   return new Map(
     clients.map(({ name, gaps, lost }) => {
-      const ofFault = gaps.filter(([from]) => from > BEFORE_FAULT_MS);
-      return [name, { waitMs: downtimeMs([{ gaps: ofFault }]), lost: lost?.count ?? 0 }];
+      const faultGaps = gaps.filter(([from]) => from > EARLIEST_GAP_START_MS);
+      return [name, { waitMs: downtimeMs([{ gaps: faultGaps }]), lost: lost?.count ?? 0 }];
     }),
   );
 }
 
-function play(scenario: Scenario, seeds: number): ReadonlyMap<string, Outage[]> {
+function simulateOutages(scenario: Scenario, seeds: number): ReadonlyMap<string, Outage[]> {
   const runs = Array.from({ length: seeds }, (_, index) =>
     outagesOf(simulate({ scenario, isDeployment: false, path: scenario.name }, index + 1).document),
   );
@@ -87,20 +92,22 @@ function play(scenario: Scenario, seeds: number): ReadonlyMap<string, Outage[]> 
 
 function covers(simulated: readonly Outage[], { waitMs }: Outage): boolean {
   return (
-    simulated.some((each) => each.waitMs >= waitMs - RECORDED_WITHIN_MS) &&
-    simulated.some((each) => each.waitMs <= waitMs + RECORDED_WITHIN_MS)
+    simulated.some((each) => each.waitMs >= waitMs - RECORDING_PRECISION_MS) &&
+    simulated.some((each) => each.waitMs <= waitMs + RECORDING_PRECISION_MS)
   );
 }
 
-const MEDIAN_WITHIN = { share: 0.1, ms: 300 };
+const MEDIAN_TOLERANCE = { share: 0.1, ms: 300 };
 
-/** Medians of the waits, within a tenth or 0.3 s; of the lost writes, within a tenth. */
+/** True if the median outages agree within 10 % or 0.3 s, and the median lost writes within 10 %. */
 export function mediansAgree({ recorded, simulated }: ComparedOutage): boolean {
-  const of = (outages: readonly Outage[], what: keyof Outage) => median(outages.map((each) => each[what]));
-  const waitMs = of(recorded, 'waitMs');
-  const lost = of(recorded, 'lost');
+  const medianOf = (outages: readonly Outage[], key: keyof Outage) =>
+    median(outages.map((each) => each[key]));
+  const waitMs = medianOf(recorded, 'waitMs');
+  const lost = medianOf(recorded, 'lost');
   return (
-    Math.abs(of(simulated, 'waitMs') - waitMs) <= Math.max(MEDIAN_WITHIN.ms, MEDIAN_WITHIN.share * waitMs) &&
-    Math.abs(of(simulated, 'lost') - lost) <= MEDIAN_WITHIN.share * lost
+    Math.abs(medianOf(simulated, 'waitMs') - waitMs) <=
+      Math.max(MEDIAN_TOLERANCE.ms, MEDIAN_TOLERANCE.share * waitMs) &&
+    Math.abs(medianOf(simulated, 'lost') - lost) <= MEDIAN_TOLERANCE.share * lost
   );
 }

@@ -1,6 +1,7 @@
 /**
- * Recordings of real clusters (Redis 7.0.15), and the scenario that each of them played: those of `npm run record` stand beside
- * their scenario, older ones say themselves what was done.
+ * Loads the recordings of real clusters (Redis 7.0.15) and their scenarios. A fixture made with `npm run
+ * record` includes its scenario; for an older fixture, the scenario is rebuilt from the recorded topology and
+ * actions.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { RunDocument, RunEvent } from '../../src/domain/document/runDocument.ts';
@@ -40,46 +41,46 @@ export interface Recording {
   readonly clients: readonly RecordedClient[];
 }
 
-interface Recorded {
+interface FixtureWithScenario {
   readonly scenario: object;
   readonly recordings: readonly Recording[];
 }
 
-function readFixture(name: string): readonly Recording[] | Recorded {
+function readFixture(name: string): readonly Recording[] | FixtureWithScenario {
   const url = new URL(`./fixtures/${name}.json`, import.meta.url);
-  return JSON.parse(readFileSync(url, 'utf8')) as readonly Recording[] | Recorded;
+  return JSON.parse(readFileSync(url, 'utf8')) as readonly Recording[] | FixtureWithScenario;
 }
 
-/** All recordings of one scenario. */
+/** Returns all recordings of one scenario. */
 export function readRecordings(name: string): readonly Recording[] {
   const fixture = readFixture(name);
   return 'recordings' in fixture ? fixture.recordings : fixture;
 }
 
-/** Those that tell what servers and Sentinels did; the others, only what applications saw. */
+/** The scenarios whose recordings include server and Sentinel events. The others have client results only. */
 export const RECORDED_CLUSTERS = readdirSync(new URL('./fixtures', import.meta.url))
   .map((file) => file.replace('.json', ''))
   .filter((name) => readRecordings(name).every(({ events }) => events.length > 0));
 
-/** Those in which applications write through client libraries. */
+/** The scenarios in which applications use client libraries. */
 export const LIBRARY_SCENARIOS = readdirSync(new URL('./fixtures', import.meta.url))
   .map((file) => file.replace('.json', ''))
   .filter((name) => /^(clients|go-redis|lettuce)-/.test(name));
 
-/** As much of a run document as was recorded. */
+/** The part of a run result that a recording of applications contains. */
 export type RecordedRun = Pick<RunDocument, 'clients'> & Partial<Pick<RunDocument, 'actions'>>;
 
-/** Those of `npm run record`, and others in their form. */
+/** Returns a scenario's recordings as run results. Valid for fixtures in the format of `npm run record`. */
 export function readRuns(name: string): readonly RecordedRun[] {
   return readRecordings(name) as readonly object[] as readonly RecordedRun[];
 }
 
 const milliseconds = (t: number) => `${Math.round(t)}ms`;
 
-/** The recorder's name server waited as long as it was told; that much later its answer had reached the process. */
-const ANSWER_MS = 2;
+/** The time that the recorder's name server took to deliver a reply, beyond its configured delay. */
+const DNS_REPLY_DELAY_MS = 2;
 
-/** What was done in a recording, as a scenario file says it. */
+/** Converts a recording's actions to scenario timeline entries. */
 function timelineOf({ actions }: Recording): object[] {
   return actions.flatMap((action): object[] => {
     const at = milliseconds(action.t);
@@ -95,7 +96,13 @@ function timelineOf({ actions }: Recording): object[] {
         const [node, state, after] = action.args;
         if (state === 'resolvable') return [{ at, names: { resolvable: node } }];
         return [
-          { at, names: { unresolvable: node, after: milliseconds(parseFloat(String(after)) + ANSWER_MS) } },
+          {
+            at,
+            names: {
+              unresolvable: node,
+              after: milliseconds(parseFloat(String(after)) + DNS_REPLY_DELAY_MS),
+            },
+          },
         ];
       }
       case 'end':
@@ -106,7 +113,7 @@ function timelineOf({ actions }: Recording): object[] {
   });
 }
 
-function sentinelLines({ topology }: Recording, own: readonly string[]): string[] {
+function sentinelLines({ topology }: Recording, extraLines: readonly string[]): string[] {
   return [
     'sentinel resolve-hostnames yes',
     `sentinel monitor mymaster r1 6379 ${topology.quorum ?? 2}`,
@@ -114,23 +121,23 @@ function sentinelLines({ topology }: Recording, own: readonly string[]): string[
     `sentinel down-after-milliseconds mymaster ${topology.downAfter ?? 5000}`,
     `sentinel failover-timeout mymaster ${topology.failoverTimeout ?? 10_000}`,
     `sentinel parallel-syncs mymaster ${topology.parallelSyncs ?? 1}`,
-    ...own,
+    ...extraLines,
   ];
 }
 
 /**
- * Sentinels found each other within 2 s, then a fixed time passed (12 s unless noted), clients started, and 2 to 12 s
- * later came time zero.
+ * Returns the range of settling times of the older recordings: 2 s for the Sentinels to find each other, a
+ * fixed wait (12 s by default), then 2 to 12 s between client start and time zero.
  */
-function settleOf({ topology }: Recording): string {
+function settleRangeOf({ topology }: Recording): string {
   const shortestMs = 2000 + (topology.settle ?? 12_000) + 2000;
   return `${shortestMs}ms..${shortestMs + 10_000}ms`;
 }
 
-/** The scenario of a recording, as text that the scenario reader takes (YAML is a superset of JSON). */
+/** Builds the scenario of an older recording as JSON, which the YAML scenario parser accepts. */
 export function scenarioText(recording: Recording): string {
   const { topology, clients } = recording;
-  const secured = ['requirepass pw', 'masterauth pw'];
+  const passwordLines = ['requirepass pw', 'masterauth pw'];
   return JSON.stringify({
     name: recording.scenario,
     about: recording.about,
@@ -138,7 +145,7 @@ export function scenarioText(recording: Recording): string {
       redis: Object.fromEntries(
         topology.redis.map(({ name, conf }) => [
           name,
-          [...(name === 'r1' ? [] : ['replicaof r1 6379']), ...secured, ...conf],
+          [...(name === 'r1' ? [] : ['replicaof r1 6379']), ...passwordLines, ...conf],
         ]),
       ),
       sentinels: Object.fromEntries(
@@ -146,7 +153,7 @@ export function scenarioText(recording: Recording): string {
       ),
     },
     ...(topology.dataset === undefined ? {} : { dataset: topology.dataset }),
-    settle: settleOf(recording),
+    settle: settleRangeOf(recording),
     duration: milliseconds(recording.durationMs),
     network: { latency: '25us' },
     clients: clients.map((client, index) => ({
@@ -159,7 +166,7 @@ export function scenarioText(recording: Recording): string {
   });
 }
 
-/** The scenario that was recorded. */
+/** Returns the parsed scenario of a fixture. */
 export function scenarioOf(name: string): Scenario {
   const fixture = readFixture(name);
   const text = 'recordings' in fixture ? JSON.stringify(fixture.scenario) : scenarioText(fixture[0]!);

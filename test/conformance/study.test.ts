@@ -1,4 +1,4 @@
-/** What a study plays when the master dies, against recordings of real clusters that lost theirs. */
+/** Compares the failover times that a study simulates for a master crash with recordings of real clusters. */
 import { describe, expect, test } from 'vitest';
 import { DEATH } from '../../src/analysis/study/trials.ts';
 import { drawn } from '../../src/analysis/study/work.ts';
@@ -11,7 +11,10 @@ import { RECORDED_CLUSTERS, readRecordings, scenarioOf } from './recordings.ts';
 
 const RUNS = 400;
 
-/** 1 master, 2 replicas, 3 Sentinels, down-after 5 s, and nothing but the master's crash before another is promoted. */
+/**
+ * Returns the recorded failover times for 1 master, 2 replicas, 3 Sentinels and down-after 5 s, where the
+ * master's crash is the only action before the promotion.
+ */
 function recordedFailoversMs(): number[] {
   return RECORDED_CLUSTERS.flatMap((name) => {
     const { deployment } = scenarioOf(name);
@@ -30,7 +33,7 @@ function recordedFailoversMs(): number[] {
   });
 }
 
-function playedFailoversMs(): number[] {
+function simulatedFailoversMs(): number[] {
   const [variant] = studyOf(['down-after-milliseconds=5000']).variants;
   const { scenario } = variant!;
   return Array.from({ length: RUNS }, (_, run) => {
@@ -39,12 +42,12 @@ function playedFailoversMs(): number[] {
   });
 }
 
-describe('1 master, 2 replicas, 3 Sentinels, down-after 5 s: the master crashes', () => {
-  test('every recorded failover took as long as some of those that a study plays', () => {
+describe('a master crash with 2 replicas, 3 Sentinels and down-after 5 s', () => {
+  test('every recorded failover time is within the range that a study simulates', () => {
     const recorded = recordedFailoversMs().sort((a, b) => a - b);
-    const played = playedFailoversMs().sort((a, b) => a - b);
+    const simulated = simulatedFailoversMs().sort((a, b) => a - b);
     expect(recorded.length).toBeGreaterThan(20);
-    expect(recorded[0]).toBeGreaterThanOrEqual(played[0]!);
-    expect(recorded.at(-1)).toBeLessThanOrEqual(played.at(-1)!);
+    expect(recorded[0]).toBeGreaterThanOrEqual(simulated[0]!);
+    expect(recorded.at(-1)).toBeLessThanOrEqual(simulated.at(-1)!);
   });
 });

@@ -1,4 +1,4 @@
-/** Every recorded scenario against seeds of the same scenario. */
+/** Compares the recordings of a scenario with simulations of the same scenario. */
 import { readdirSync } from 'node:fs';
 import { type ComparedMeasure, compareRuns } from '../../src/analysis/compare/comparison.ts';
 import { comparedDocument, Observer } from '../../src/analysis/compare/document.ts';
@@ -17,12 +17,12 @@ export interface ScenarioComparison {
   readonly name: string;
   readonly recordings: number;
   readonly measures: readonly ComparedMeasure[];
-  /** Of each run. */
+  /** The failover event sequences of each run. */
   readonly recordedSequences: readonly Sequences[];
   readonly simulatedSequences: readonly Sequences[];
 }
 
-/** Plays one scenario with the seeds 1, 2, … and compares it with its recordings. */
+/** Simulates a scenario with seeds 1 to `seeds` and compares the runs with its recordings. */
 export function compareScenario(name: string, seeds: number): ScenarioComparison {
   const recordings = readRecordings(name);
   const scenario = scenarioOf(name);
@@ -30,10 +30,8 @@ export function compareScenario(name: string, seeds: number): ScenarioComparison
   const prepared = { scenario, isDeployment: false, path: name };
   const observe = (document: unknown) => observer.observe(comparedDocument.parse(document));
   const recorded = recordings.map(observe);
-  const tellOfClientsAlone = recorded.every(
-    ({ events, finalFacts }) => events.length + finalFacts.length === 0,
-  );
-  const asRecorded = (run: Observed) => (tellOfClientsAlone ? { ...run, events: [], finalFacts: [] } : run);
+  const hasOnlyClients = recorded.every(({ events, finalFacts }) => events.length + finalFacts.length === 0);
+  const asRecorded = (run: Observed) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);
   const simulated = Array.from({ length: seeds }, (_, index) =>
     asRecorded(observe(simulate(prepared, index + 1).document)),
   );
@@ -46,7 +44,10 @@ export function compareScenario(name: string, seeds: number): ScenarioComparison
   };
 }
 
-/** The first of these seeds in which a Sentinel of this role announces exactly this; null: none. */
+/**
+ * Returns the first seed in which a Sentinel with this role logs exactly this sequence. Null if there is
+ * none.
+ */
 export function seedWith(
   name: string,
   role: SentinelRole,
@@ -64,7 +65,7 @@ export function seedWith(
   return null;
 }
 
-/** Recorded sequences of a role, over all scenarios. */
+/** Returns the recorded sequences of a role across all scenarios. */
 export function recordedSequences(role: SentinelRole): string[][] {
   return SCENARIOS.flatMap(readRecordings).flatMap(({ events }) => failoverSequences(events)[role]);
 }

@@ -1,11 +1,12 @@
-/** A browser for tests of pages; null where there is none. */
+/** Locates a Chromium executable for browser tests. The path is null if none is installed. */
 import { existsSync } from 'node:fs';
 
-const PLACES = [
+const CANDIDATE_PATHS = [
   process.env.CHROMIUM ?? '',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
 ];
 
-export const chromiumPath: string | null = PLACES.find((place) => place !== '' && existsSync(place)) ?? null;
+export const chromiumPath: string | null =
+  CANDIDATE_PATHS.find((path) => path !== '' && existsSync(path)) ?? null;

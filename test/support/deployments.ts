@@ -1,18 +1,21 @@
-/** Deployments of any shape, as the compose files that users have. */
+/** Generates Docker Compose deployments with any number of masters, replicas and Sentinels. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Shape {
   readonly masters?: number;
-  /** Of each master. */
+  /** The number of replicas per master. */
   readonly replicas: number;
   readonly sentinels: number;
   readonly quorum?: number;
-  /** More lines of every redis.conf. */
+  /** Extra lines for every redis.conf. */
   readonly lines?: readonly string[];
 }
 
-/** Writes it to `folder`: `a1` is the first master, `a2` its first replica, `b1` the second master. */
+/**
+ * Writes the deployment to `folder` and returns the folder. `a1` is the first master, `a2` its first replica,
+ * `b1` the second master.
+ */
 export function writeDeployment(folder: string, shape: Shape): string {
   const { masters = 1, replicas, sentinels, quorum = 2, lines = [] } = shape;
   const services: string[] = [];
@@ -31,12 +34,12 @@ export function writeDeployment(folder: string, shape: Shape): string {
     }
   }
   for (let index = 1; index <= sentinels; index++) {
-    const records = groups.flatMap((group) => [
+    const monitorLines = groups.flatMap((group) => [
       `sentinel monitor group-${group} ${group}1 6379 ${quorum}`,
       `sentinel down-after-milliseconds group-${group} 5000`,
       `sentinel failover-timeout group-${group} 10000`,
     ]);
-    add(`s${index}`, 'redis-sentinel', ['sentinel resolve-hostnames yes', ...records]);
+    add(`s${index}`, 'redis-sentinel', ['sentinel resolve-hostnames yes', ...monitorLines]);
   }
   writeFileSync(join(folder, 'docker-compose.yml'), `services:\n${services.join('')}`);
   return folder;

@@ -1,16 +1,16 @@
-/** Plays a timeline on 1 master, 2 replicas and 3 sentinels, and gives the run document. */
+/** Simulates a timeline on 1 master, 2 replicas and 3 Sentinels, with helpers to query the run result. */
 import type { FinalView, RunDocument, RunEvent } from '../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../src/input/load/load.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
 export interface Plan {
   readonly timeline: readonly object[];
-  /** Lines of every data node, and of single ones. */
+  /** Extra redis.conf lines for all servers; `r1` to `r3` add lines for one server. */
   readonly redis?: readonly string[];
   readonly r1?: readonly string[];
   readonly r2?: readonly string[];
   readonly r3?: readonly string[];
-  /** Further lines of the sentinels. */
+  /** Extra sentinel.conf lines for all Sentinels. */
   readonly sentinel?: readonly string[];
   readonly downAfterMs?: number;
   readonly boxes?: Readonly<Record<string, readonly string[]>>;

@@ -1,4 +1,7 @@
-/** The same random cases in every run of the suite; FC_SEED=<integer> looks at others. Nothing is left in the temporary folder. */
+/**
+ * Global test setup. Fixes the fast-check seed (override it with FC_SEED=<integer>) and removes temporary
+ * folders after each test file.
+ */
 import fc from 'fast-check';
 import { afterAll } from 'vitest';
 import { removeTemporaryFolders } from './temporaryFolder.ts';

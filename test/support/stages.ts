@@ -1,4 +1,7 @@
-/** Settled labs: a cluster of real nodes, and a stage on which one real Sentinel meets scripted neighbours. */
+/**
+ * Test clusters that have already settled: one made of full node models, and one with a single Sentinel model
+ * among scripted nodes.
+ */
 import { Lab } from './sentinelLab.ts';
 import type { LabPlan } from './sentinelWorld.ts';
 import { addressOf, downAnswer, idOf, masterInfo, portOf, replicaInfo } from './wire.ts';
@@ -10,9 +13,9 @@ export interface Sizes {
   readonly quorum?: number;
   readonly downAfterMs?: number;
   readonly failoverTimeoutMs?: number;
-  /** Further lines of every sentinel.conf. */
+  /** Extra lines for every sentinel.conf. */
   readonly lines?: readonly string[];
-  /** Further lines of one node's configuration. */
+  /** Extra configuration lines by node name. */
   readonly nodeLines?: { readonly [name: string]: readonly string[] };
 }
 
@@ -21,31 +24,34 @@ export type Setting = Sizes & Omit<LabPlan, 'redis' | 'sentinels' | 'actors'>;
 export const names = (letter: string, count: number, from = 1) =>
   Array.from({ length: count }, (_, index) => `${letter}${from + index}`);
 
-/** `sentinel monitor mymaster` and its settings. */
-export function monitorLines(master: string, sizes: Sizes = {}): string[] {
+/** Returns the `sentinel monitor mymaster` line and its settings. */
+export function monitorLines(master: string, options: Sizes = {}): string[] {
   return [
-    `sentinel monitor mymaster ${addressOf(master)} ${portOf(master)} ${sizes.quorum ?? 2}`,
-    `sentinel down-after-milliseconds mymaster ${sizes.downAfterMs ?? 3000}`,
-    `sentinel failover-timeout mymaster ${sizes.failoverTimeoutMs ?? 20_000}`,
-    ...(sizes.lines ?? []),
+    `sentinel monitor mymaster ${addressOf(master)} ${portOf(master)} ${options.quorum ?? 2}`,
+    `sentinel down-after-milliseconds mymaster ${options.downAfterMs ?? 3000}`,
+    `sentinel failover-timeout mymaster ${options.failoverTimeoutMs ?? 20_000}`,
+    ...(options.lines ?? []),
   ];
 }
 
-/** Redis nodes `r1` (the master), `r2`…, and Sentinels `s1`…; everybody knows everybody, nothing has failed. */
-export function cluster(setting: Setting = {}): Lab {
-  const redisNames = names('r', 1 + (setting.replicas ?? 2));
-  const sentinelNames = names('s', setting.sentinels ?? 3);
-  const own = (name: string) => setting.nodeLines?.[name] ?? [];
+/**
+ * Returns a healthy cluster of servers `r1` (the master), `r2`… and Sentinels `s1`…, in which discovery is
+ * complete.
+ */
+export function cluster(setup: Setting = {}): Lab {
+  const redisNames = names('r', 1 + (setup.replicas ?? 2));
+  const sentinelNames = names('s', setup.sentinels ?? 3);
+  const extraLines = (name: string) => setup.nodeLines?.[name] ?? [];
   const lab = new Lab({
-    ...setting,
+    ...setup,
     redis: Object.fromEntries(
       redisNames.map((name) => [
         name,
-        [...(name === 'r1' ? [] : [`replicaof ${addressOf('r1')} 6379`]), ...own(name)],
+        [...(name === 'r1' ? [] : [`replicaof ${addressOf('r1')} 6379`]), ...extraLines(name)],
       ]),
     ),
     sentinels: Object.fromEntries(
-      sentinelNames.map((name) => [name, [...monitorLines('r1', setting), ...own(name)]]),
+      sentinelNames.map((name) => [name, [...monitorLines('r1', setup), ...extraLines(name)]]),
     ),
   });
   lab.start(...redisNames, 'c1').run(8000);
@@ -54,24 +60,25 @@ export function cluster(setting: Setting = {}): Lab {
 }
 
 /**
- * One real Sentinel `s1`; a scripted master `n1`, scripted replicas `n2`…, and scripted Sentinels `p1`… that it knows
- * from its configuration file. Everything is connected, and INFO of all nodes has been read.
+ * Returns one Sentinel model `s1` with a scripted master `n1`, scripted replicas `n2`…, and scripted
+ * Sentinels `p1`… that are listed in its configuration file. All links are connected, and `s1` has read every
+ * server's INFO.
  */
-export function stage(setting: Setting & { readonly settleMs?: number } = {}): Lab {
-  const replicas = names('n', setting.replicas ?? 2, 2);
-  const peers = names('p', setting.peers ?? 2);
+export function stage(setup: Setting & { readonly settleMs?: number } = {}): Lab {
+  const replicas = names('n', setup.replicas ?? 2, 2);
+  const peers = names('p', setup.peers ?? 2);
   const known = peers.map(
     (peer) => `sentinel known-sentinel mymaster ${addressOf(peer)} ${portOf(peer)} ${idOf(peer)}`,
   );
   const lab = new Lab({
-    ...setting,
-    sentinels: { s1: [...monitorLines('n1', setting), ...known, ...(setting.nodeLines?.s1 ?? [])] },
+    ...setup,
+    sentinels: { s1: [...monitorLines('n1', setup), ...known, ...(setup.nodeLines?.s1 ?? [])] },
     actors: {
       n1: { INFO: masterInfo('n1', replicas) },
       ...Object.fromEntries(replicas.map((name) => [name, { INFO: replicaInfo(name, 'n1') }])),
       ...Object.fromEntries(peers.map((name) => [name, { 'IS-MASTER-DOWN-BY-ADDR': downAnswer(0) }])),
     },
   });
-  lab.start('n1', ...replicas, ...peers, 'c1', 's1').run(setting.settleMs ?? 500);
+  lab.start('n1', ...replicas, ...peers, 'c1', 's1').run(setup.settleMs ?? 500);
   return lab.hush();
 }

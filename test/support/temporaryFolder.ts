@@ -1,4 +1,4 @@
-/** Folders for the files of a test, which the setup of the suite removes when the test file has run. */
+/** Temporary folders for tests. The global test setup removes them after each test file. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Files for a test in a folder of their own, and the diagnostics that reading them gives. */
+/** Writes a test's input files to a temporary folder, and captures the diagnostics from reading them. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Diagnostic, InputError } from '../../src/util/parsing/diagnostic.ts';
@@ -6,7 +6,7 @@ import { temporaryFolder } from './temporaryFolder.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 
-/** Writes the files and gives their folder. */
+/** Writes the files to a new temporary folder and returns its path. */
 export function writeFiles(files: Files): string {
   const folder = temporaryFolder();
   for (const [name, content] of Object.entries(files)) {
@@ -16,7 +16,9 @@ export function writeFiles(files: Files): string {
   return folder;
 }
 
-/** The diagnostics that `read` throws; fails when it throws anything else or nothing. */
+/**
+ * Returns the diagnostics of the InputError that `read` throws. Fails if `read` throws another error or none.
+ */
 export function diagnosticsOf(read: () => unknown): readonly Diagnostic[] {
   try {
     read();

@@ -1,4 +1,7 @@
-/** An application that writes through a client library, one write at a time, and what the library models share. */
+/**
+ * The model of an application that sends one command at a time through a client library, and the helpers that
+ * all library models share: write bookkeeping, timers, CPU contention and connections.
+ */
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../process.ts';
 import { drawBelow, drawFrom, drawUint32, type RandomStream } from '../../random.ts';
@@ -14,77 +17,90 @@ export interface ApplicationSpec {
   readonly name: string;
   readonly masterName: string;
   readonly sentinels: readonly SentinelAddress[];
-  /** What it does every `writeUs`. */
+  /** The command that the application sends every `writeUs`. */
   readonly task: Task;
   readonly writeUs: number;
   readonly firstWriteUs: number;
   readonly user: string | null;
   readonly password: string | null;
   readonly library: string;
-  /** One of {@link Library.versions}. */
+  /** A key of {@link Library.versions}. */
   readonly version: string;
-  /** As written. */
+  /** The library options as written in the scenario, without defaults. */
   readonly options: unknown;
-  /** What {@link Application.busy} is drawn from; null: its machine is not known. */
+  /**
+   * The range from which {@link Application.busy} is drawn. Null if the scenario does not specify the CPU
+   * load.
+   */
   readonly busy: Shares | null;
 }
 
-/** From so much of the time to so much. */
+/** A range of CPU load, as fractions of time from 0 to 1. */
 export interface Shares {
   readonly least: number;
   readonly most: number;
 }
 
-/** `Own` is what the library remembers. */
-export interface Application<Own = unknown> extends WriteRecord {
+/** The state of an application process. `LibraryState` is the library model's private state. */
+export interface Application<LibraryState = unknown> extends WriteRecord {
   readonly spec: ApplicationSpec;
-  readonly own: Own;
-  /** A write is under way: the library has it. */
+  readonly own: LibraryState;
+  /** True while a write has been handed to the library and has not completed. */
   isWriting: boolean;
   nextWriteUs: number;
-  /** What came last, and over which connection. */
+  /** The last message received, and the connection it arrived on. */
   heard: Message | null;
   heardOver: ConnectionId;
-  /** The connection that its subscription lasts as long as; 0: it has none. */
+  /** The connection that carries the application's subscription; 0 if it has none. */
   subscription: ConnectionId;
-  /** When each timer of the library fires, by its place among them. */
+  /** The firing time of each library timer in microseconds, indexed like {@link Library.timers}. */
   readonly timers: number[];
   readonly luck: RandomStream;
   readonly timerLatenessUs: number;
-  /** The core that it runs on is busy with others for this share of its time. */
+  /** The fraction of time in which other programs occupy the application's CPU core. */
   readonly busy: number;
   readonly queueLuck: RandomStream;
 }
 
-type Act<Own> = (application: Application<Own>, host: Host) => void;
+type Handler<LibraryState> = (application: Application<LibraryState>, host: Host) => void;
 
-/** How a library does what it does. */
-export interface Library<Own> {
-  /** The options of each version that is modelled, the usual one last. */
+/** The model of one client library: its options and its event handlers. */
+export interface Library<LibraryState> {
+  /** The option table of each modelled version. The last entry is the default version. */
   readonly versions: Readonly<Record<string, OptionTable>>;
-  /** What it remembers at first. */
-  create(spec: ApplicationSpec): Own;
-  /** The application has made its client. */
-  start: Act<Own>;
-  /** The application writes: the library answers by {@link acknowledge} or {@link reject}. */
-  write: Act<Own>;
-  connected(application: Application<Own>, host: Host, connection: ConnectionId): void;
-  /** A connection has ended, or was never made. */
-  lost(application: Application<Own>, host: Host, connection: ConnectionId, why: OwnRefusal): void;
-  receive(application: Application<Own>, host: Host, connection: ConnectionId, message: Message): void;
-  /** What each timer does, in the order of {@link Application.timers}. */
-  readonly timers: readonly Act<Own>[];
-  /** Something has come over the subscription. */
-  listened?: Act<Own>;
+  /** Creates the library's initial state. */
+  create(spec: ApplicationSpec): LibraryState;
+  /** Called when the application creates its client object. */
+  start: Handler<LibraryState>;
+  /** Called for each write. The library completes the write with {@link acknowledge} or {@link reject}. */
+  write: Handler<LibraryState>;
+  connected(application: Application<LibraryState>, host: Host, connection: ConnectionId): void;
+  /** Called when a connection closes or a connection attempt fails. */
+  lost(
+    application: Application<LibraryState>,
+    host: Host,
+    connection: ConnectionId,
+    reason: OwnRefusal,
+  ): void;
+  receive(
+    application: Application<LibraryState>,
+    host: Host,
+    connection: ConnectionId,
+    message: Message,
+  ): void;
+  /** The handler of each timer, indexed like {@link Application.timers}. */
+  readonly timers: readonly Handler<LibraryState>[];
+  /** Called after each message on the subscription's connection. */
+  listened?: Handler<LibraryState>;
 }
 
-export function createApplication<Own>(
+export function createApplication<LibraryState>(
   spec: ApplicationSpec,
-  library: Library<Own>,
+  library: Library<LibraryState>,
   host: Host,
-): Application<Own> {
-  const luck = host.stream('library');
-  const queueLuck = host.stream('queue');
+): Application<LibraryState> {
+  const rng = host.stream('library');
+  const schedulerRng = host.stream('queue');
   return {
     name: spec.name,
     task: spec.task,
@@ -104,10 +120,10 @@ export function createApplication<Own>(
     heardOver: 0,
     subscription: 0,
     timers: library.timers.map(() => NEVER),
-    luck,
-    timerLatenessUs: drawFrom(luck, TIMER_LATENESS_US),
-    busy: drawBusy(queueLuck, spec.busy === null ? BUSY_SHARES : [spec.busy]),
-    queueLuck,
+    luck: rng,
+    timerLatenessUs: drawFrom(rng, TIMER_LATENESS_US),
+    busy: drawCpuLoad(schedulerRng, spec.busy === null ? BUSY_SHARES : [spec.busy]),
+    queueLuck: schedulerRng,
   };
 }
 
@@ -115,13 +131,16 @@ export function createApplication<Own>(
 
 export function beginWrite(application: Application, host: Host): void {
   application.isWriting = true;
-  application.nextWriteUs = host.nowUs + application.writeUs! + lateness(application);
+  application.nextWriteUs = host.nowUs + application.writeUs! + drawWriteLatenessUs(application);
 }
 
-/** What was heard last is the reply to the command under way. */
+/**
+ * Completes the current command successfully. A command that returns data takes the last received message as
+ * its reply.
+ */
 export function acknowledge(application: Application, host: Host): void {
   if (application.received !== null) {
-    answer(application, host);
+    completeRead(application, host);
     return;
   }
   application.ackedSequences.push(application.sequence);
@@ -130,8 +149,11 @@ export function acknowledge(application: Application, host: Host): void {
   endWrite(application, host);
 }
 
-/** A subscription lasts as long as its connection; whoever has a job looks for the next one at once. */
-function answer(application: Application, host: Host): void {
+/**
+ * Completes a GET, BLPOP or SUBSCRIBE. A subscription stays open until its connection ends; after a BLPOP the
+ * next one is sent immediately.
+ */
+function completeRead(application: Application, host: Host): void {
   const { task, received, heard, heardOver } = application;
   receive(task, received!, host, heard!);
   if (task.command === 'SUBSCRIBE') {
@@ -142,7 +164,7 @@ function answer(application: Application, host: Host): void {
   endWrite(application, host);
 }
 
-/** The application listens anew, through the library. */
+/** Ends the subscription, so that the application subscribes again through the library. */
 export function endSubscription(application: Application, host: Host): void {
   application.subscription = 0;
   if (application.isWriting) endWrite(application, host);
@@ -159,7 +181,10 @@ function endWrite(application: Application, host: Host): void {
   application.sequence++;
 }
 
-/** Ends the write of this number, unless it has ended before: the library may still carry it. */
+/**
+ * Completes write number `sequence` with a reply or an error. Does nothing if the application has already
+ * seen that write complete, for example by a timeout while the library still had it queued.
+ */
 export function settle(
   application: Application,
   host: Host,
@@ -183,16 +208,19 @@ export function sendWrite(
 
 // --- Timers -----------------------------------------------------------------------------------------------------
 
-/** How late the program wakes for its next write, this time. */
-function lateness(application: Application): number {
+/** Draws how late the application wakes for its next write, in microseconds. */
+function drawWriteLatenessUs(application: Application): number {
   const lateUs = drawBelow(application.luck, application.timerLatenessUs);
-  return takesTurns(application) ? lateUs + ahead(application) * WAKING_TURN_US : lateUs;
+  return hasExplicitLoad(application) ? lateUs + drawRunQueueLength(application) * WAKEUP_SLICE_US : lateUs;
 }
 
-/** Linux lets a program sleep up to 0.1 % longer than it asks for, but not one with real-time priority, which no other one holds up either. */
-const SLACK = 0.001;
+/**
+ * Linux timer slack: a sleep can last up to 0.1 % longer than requested. The model scales it by the CPU load,
+ * because a process with real-time priority has neither slack nor contention.
+ */
+const TIMER_SLACK = 0.001;
 
-/** Null: it never fires. */
+/** Starts a library timer. With a null delay, the timer never fires. */
 export function setTimer(application: Application, host: Host, timer: number, delayUs: number | null): void {
   application.timers[timer] = firesAtUs(application, host, delayUs);
 }
@@ -206,60 +234,70 @@ export function firesAtUs(application: Application, host: Host, delayUs: number 
 }
 
 function oversleepUs(application: Application, delayUs: number): number {
-  const slackUs = drawBelow(application.queueLuck, Math.ceil(delayUs * SLACK * application.busy) + 1);
-  return slackUs + ahead(application) * WAKING_TURN_US;
+  const slackUs = drawBelow(application.queueLuck, Math.ceil(delayUs * TIMER_SLACK * application.busy) + 1);
+  return slackUs + drawRunQueueLength(application) * WAKEUP_SLICE_US;
 }
 
-// --- A busy machine ---------------------------------------------------------------------------------------------
+// --- CPU contention ---------------------------------------------------------------------------------------------
 
 /**
- * For so much of its time a core is busy with other programs, on two machines that were recorded (docs/fidelity.md): beside two
- * clusters, and beside the applications of `clients-crash`, `clients-freeze` and `clients-unreachable`. An application whose machine
- * is not known runs on one like these.
+ * CPU load ranges of two recording machines (docs/fidelity.md): one that ran two clusters, and the one that
+ * ran the applications of `clients-crash`, `clients-freeze` and `clients-unreachable`. An application without
+ * `busy` draws its load from one of them.
  */
 const BUSY_SHARES = [
   { least: 0, most: 0.6 },
   { least: 0.84, most: 0.94 },
 ] as const;
 
-function drawBusy(luck: RandomStream, machines: readonly Shares[]): number {
-  const drawn = (drawUint32(luck) / 0x100000000) * machines.length;
-  const { least, most } = machines[Math.floor(drawn)]!;
-  return least + (most - least) * (drawn % 1);
+function drawCpuLoad(rng: RandomStream, machines: readonly Shares[]): number {
+  const uniform = (drawUint32(rng) / 0x100000000) * machines.length;
+  const { least, most } = machines[Math.floor(uniform)]!;
+  return least + (most - least) * (uniform % 1);
 }
 
 /**
- * A share that is stated is that of others who compute without end, beside a container or a service: all its threads have one turn, and
- * it queues before each write. The recordings behind {@link BUSY_SHARES} show neither.
+ * True if the scenario sets `busy`. Such load is modelled as CPU-bound processes competing with a container
+ * or service: all threads of the application share one time slice, and it queues for the core before each
+ * write. The recordings behind {@link BUSY_SHARES} show neither effect.
  */
-function takesTurns({ spec }: Application): boolean {
+function hasExplicitLoad({ spec }: Application): boolean {
   return spec.busy !== null;
 }
 
-/** Linux lets a program compute for so long while others wait, and for so long while one wakes. */
-const TURN_US = 3000;
-const WAKING_TURN_US = 750;
+/**
+ * Linux time slices: how long a process runs while others are waiting, and how long it runs while another one
+ * is waking up.
+ */
+const TIME_SLICE_US = 3000;
+const WAKEUP_SLICE_US = 750;
 
-/** How many others have their turn before the program: whoever waits for a core finds a queue. */
-function ahead({ busy, queueLuck }: Application): number {
-  const drawn = drawUint32(queueLuck) / 0x100000000;
+/** Draws the number of processes ahead of the application in the run queue (geometric distribution). */
+function drawRunQueueLength({ busy, queueLuck }: Application): number {
+  const uniform = drawUint32(queueLuck) / 0x100000000;
   let others = 0;
-  for (let share = busy; drawn < share; share *= busy) others++;
+  for (let share = busy; uniform < share; share *= busy) others++;
   return others;
 }
 
-/** The program computes for so long on an idle machine, and does nothing else meanwhile. */
+/**
+ * Blocks the application for a computation that takes `durationUs` on an idle machine, plus the time spent in
+ * the run queue.
+ */
 export function compute(application: Application, host: Host, durationUs: number): void {
   let elapsedUs = 0;
-  for (let restUs = durationUs; restUs > 0; restUs -= TURN_US) {
-    elapsedUs += Math.min(restUs, TURN_US) * (1 + ahead(application));
+  for (let restUs = durationUs; restUs > 0; restUs -= TIME_SLICE_US) {
+    elapsedUs += Math.min(restUs, TIME_SLICE_US) * (1 + drawRunQueueLength(application));
   }
   host.stall(elapsedUs);
 }
 
-/** What the work of its other threads costs a program: they run beside it only where a core is free. */
+/**
+ * The delay caused by `durationUs` of work in helper threads, which run in parallel only while a core is
+ * free.
+ */
 export function helpersCostUs(application: Application, durationUs: number): number {
-  return takesTurns(application) ? Math.round(durationUs * application.busy) : 0;
+  return hasExplicitLoad(application) ? Math.round(durationUs * application.busy) : 0;
 }
 
 // --- Connections ------------------------------------------------------------------------------------------------
@@ -269,12 +307,12 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** A connection that a library has made. */
+/** A connection opened by a client library. */
 export interface Line {
-  /** 0: there is none. */
+  /** 0 if the connection has closed. */
   connection: ConnectionId;
   readonly endpoint: Endpoint;
-  /** Replies still to come to what the library says of itself before anything else. */
+  /** The number of outstanding replies to the handshake commands. */
   greetings: number;
 }
 
@@ -282,23 +320,25 @@ export function isSame(one: Endpoint, other: Endpoint): boolean {
   return one.host === other.host && one.port === other.port;
 }
 
-/** Null: the name does not resolve. */
+/** Starts connecting to `endpoint`. Returns null if the hostname does not resolve. */
 export function openLine(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Line | null {
   const address = host.resolve(endpoint.host);
   if (address === null) return null;
   return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, greetings: 0 };
 }
 
-export function closeLine(host: Host, line: Line | null): void {
-  if (line !== null && line.connection !== 0) host.close(line.connection);
+export function closeLine(host: Host, link: Line | null): void {
+  if (link !== null && link.connection !== 0) host.close(link.connection);
 }
 
-/** Logs in and says which library this is, as HELLO and CLIENT SETINFO do. */
+/**
+ * Sends the connection handshake: AUTH if needed, and one command that stands for HELLO and CLIENT SETINFO.
+ */
 export function greet(
   host: Host,
-  line: Line,
+  link: Line,
   { user, password }: { readonly user: string | null; readonly password: string | null },
 ): void {
-  line.greetings = 1 + authenticate(host, line.connection, password, user);
-  host.send(line.connection, { kind: 'CLIENT SETNAME', clientName: '' });
+  link.greetings = 1 + authenticate(host, link.connection, password, user);
+  host.send(link.connection, { kind: 'CLIENT SETNAME', clientName: '' });
 }

@@ -1,13 +1,16 @@
 /**
- * Delays between attempts, as people write them in JavaScript: `(times) => Math.min(times * 50, 2000)`, or just a number.
- * What such a function computes with the number of the attempt is worked out here; nothing is executed.
+ * Retry delays written as JavaScript functions, such as `(times) => Math.min(times * 50, 2000)`, or as plain
+ * numbers. A small interpreter evaluates the function for an attempt number; the text is never executed.
  */
 import type { Option } from './options.ts';
 
-/** The text of a function; null: no further attempt. */
+/** The source text of a delay function. Null means no further attempt. */
 export type Delay = string | null;
 
-/** A number of milliseconds; null or false: no further attempt. */
+/**
+ * A value in a delay function. As a result, a number is a delay in milliseconds, and null or false means no
+ * further attempt.
+ */
 type Value = number | null | boolean;
 
 type Random = () => number;
@@ -15,19 +18,21 @@ type Random = () => number;
 const TOKEN =
   /\s*(=>|\*\*|[<>]=?|[!=]==?|&&|\|\||\d+(?:\.\d+)?(?:e\d+)?|[A-Za-z_$][\w$]*|[-+*/%(){},;?:.=])/y;
 
-/** Returned, it ends the attempts of node-redis. */
+/**
+ * Matches `new Error(...)`. Returning an error stops the retries of node-redis, so it is treated as `false`.
+ */
 const NEW_ERROR = /\bnew Error\(\s*(?:'[^']*'|"[^"]*"|`[^`]*`)?\s*\)/g;
 
-class SyntaxProblem extends Error {}
+class DelaySyntaxError extends Error {}
 
-function tokensOf(text: string): string[] {
+function tokenize(text: string): string[] {
   const tokens: string[] = [];
   const clean = text.replaceAll(/(?<=\d)_(?=\d)/g, '').replaceAll(NEW_ERROR, 'false');
   TOKEN.lastIndex = 0;
   while (TOKEN.lastIndex < clean.trimEnd().length) {
-    const found = TOKEN.exec(clean);
-    if (found === null) throw new SyntaxProblem();
-    tokens.push(found[1]!);
+    const match = TOKEN.exec(clean);
+    if (match === null) throw new DelaySyntaxError();
+    tokens.push(match[1]!);
   }
   return tokens;
 }
@@ -52,39 +57,42 @@ const OPERATORS: readonly Readonly<Record<string, (left: number, right: number) 
 
 const CONSTANTS: Readonly<Record<string, Value>> = { null: null, undefined: null, false: false, true: true };
 
-/** Where the head of a function ends; 0: it has none. */
-function bodyOf(tokens: readonly string[]): number {
+/** Returns the index of the token at which the function body starts; 0 for a bare expression. */
+function findBodyStart(tokens: readonly string[]): number {
   return tokens[0] === 'function' ? tokens.indexOf('{') : tokens.indexOf('=>') + 1;
 }
 
-/** Reads and reckons in one go. */
-class Reckoner {
+/** A recursive-descent parser that evaluates a delay function as it parses. */
+class DelayEvaluator {
   readonly #tokens: readonly string[];
   readonly #random: Random;
-  readonly #names = new Map<string, Value>();
-  #at = 0;
+  readonly #variables = new Map<string, Value>();
+  #position = 0;
 
   constructor(text: string, times: number, random: Random) {
-    this.#tokens = tokensOf(text);
+    this.#tokens = tokenize(text);
     this.#random = random;
-    this.#at = bodyOf(this.#tokens);
+    this.#position = findBodyStart(this.#tokens);
     const parameter = this.#tokens
-      .slice(0, this.#at)
+      .slice(0, this.#position)
       .find((token) => /^\w/.test(token) && token !== 'function');
-    if (parameter !== undefined) this.#names.set(parameter, times);
+    if (parameter !== undefined) this.#variables.set(parameter, times);
   }
 
   result(): Value {
-    const value = this.#takes('{') ? (this.#body() ?? null) : this.#choice();
-    this.#takes(';');
-    if (this.#at < this.#tokens.length) throw new SyntaxProblem();
+    const value = this.#accept('{') ? (this.#body() ?? null) : this.#conditional();
+    this.#accept(';');
+    if (this.#position < this.#tokens.length) throw new DelaySyntaxError();
     return value;
   }
 
-  /** Statements up to the brace that ends them: constants, ifs and returns. Undefined: none has returned. */
+  /**
+   * Evaluates statements (`const`, `let`, `if`, `return`) up to the closing brace. Returns undefined if none
+   * of them returned.
+   */
   #body(): Value | undefined {
     let returned: Value | undefined;
-    while (!this.#takes('}')) {
+    while (!this.#accept('}')) {
       const value = this.#statement();
       returned ??= value;
     }
@@ -92,50 +100,54 @@ class Reckoner {
   }
 
   #statement(): Value | undefined {
-    if (this.#takes('{')) return this.#body();
-    if (this.#takes('if')) {
-      const holds = this.#group();
-      const yes = this.#statement();
-      const no = this.#takes('else') ? this.#statement() : undefined;
-      return holds ? yes : no;
+    if (this.#accept('{')) return this.#body();
+    if (this.#accept('if')) {
+      const condition = this.#group();
+      const whenTrue = this.#statement();
+      const whenFalse = this.#accept('else') ? this.#statement() : undefined;
+      return condition ? whenTrue : whenFalse;
     }
-    if (this.#takes('const') || this.#takes('let')) {
+    if (this.#accept('const') || this.#accept('let')) {
       const name = this.#next();
       this.#expect('=');
-      this.#names.set(name, this.#choice());
-      this.#takes(';');
+      this.#variables.set(name, this.#conditional());
+      this.#accept(';');
       return undefined;
     }
     this.#expect('return');
-    const value = [';', '}'].includes(this.#peek()) ? null : this.#choice();
-    this.#takes(';');
+    const value = [';', '}'].includes(this.#peek()) ? null : this.#conditional();
+    this.#accept(';');
     return value ?? false;
   }
 
-  #choice(): Value {
-    const value = this.#operation(0);
-    if (!this.#takes('?')) return value;
-    const yes = this.#choice();
+  #conditional(): Value {
+    const value = this.#binary(0);
+    if (!this.#accept('?')) return value;
+    const whenTrue = this.#conditional();
     this.#expect(':');
-    const no = this.#choice();
-    return value ? yes : no;
+    const whenFalse = this.#conditional();
+    return value ? whenTrue : whenFalse;
   }
 
-  #operation(level: number): Value {
+  #binary(level: number): Value {
     const operators = OPERATORS[level];
     if (operators === undefined) return this.#power();
-    let value = this.#operation(level + 1);
-    for (let act = operators[this.#peek()]; act !== undefined; act = operators[this.#peek()]) {
-      this.#at++;
-      value = act(Number(value), Number(this.#operation(level + 1)));
+    let value = this.#binary(level + 1);
+    for (
+      let operation = operators[this.#peek()];
+      operation !== undefined;
+      operation = operators[this.#peek()]
+    ) {
+      this.#position++;
+      value = operation(Number(value), Number(this.#binary(level + 1)));
     }
     return value;
   }
 
   #power(): Value {
-    if (this.#takes('-')) return -Number(this.#power());
+    if (this.#accept('-')) return -Number(this.#power());
     const base = this.#operand();
-    return this.#takes('**') ? Number(base) ** Number(this.#power()) : base;
+    return this.#accept('**') ? Number(base) ** Number(this.#power()) : base;
   }
 
   #operand(): Value {
@@ -143,14 +155,14 @@ class Reckoner {
     const token = this.#next();
     if (/^\d/.test(token)) return Number(token);
     if (token === 'Math') return this.#math();
-    const known = this.#names.get(token) ?? CONSTANTS[token];
-    if (known === undefined) throw new SyntaxProblem();
+    const known = this.#variables.get(token) ?? CONSTANTS[token];
+    if (known === undefined) throw new DelaySyntaxError();
     return known;
   }
 
   #group(): Value {
     this.#expect('(');
-    const value = this.#choice();
+    const value = this.#conditional();
     this.#expect(')');
     return value;
   }
@@ -160,51 +172,51 @@ class Reckoner {
     const name = this.#next();
     this.#expect('(');
     const values: number[] = [];
-    while (!this.#takes(')')) {
-      values.push(Number(this.#choice()));
-      this.#takes(',');
+    while (!this.#accept(')')) {
+      values.push(Number(this.#conditional()));
+      this.#accept(',');
     }
     if (name === 'random') return this.#random();
-    const act = MATH[name];
-    if (act === undefined) throw new SyntaxProblem();
-    return act(...values);
+    const operation = MATH[name];
+    if (operation === undefined) throw new DelaySyntaxError();
+    return operation(...values);
   }
 
   #peek(): string {
-    return this.#tokens[this.#at] ?? '';
+    return this.#tokens[this.#position] ?? '';
   }
 
   #next(): string {
-    const token = this.#tokens[this.#at++];
-    if (token === undefined) throw new SyntaxProblem();
+    const token = this.#tokens[this.#position++];
+    if (token === undefined) throw new DelaySyntaxError();
     return token;
   }
 
-  #takes(token: string): boolean {
+  #accept(token: string): boolean {
     if (this.#peek() !== token) return false;
-    this.#at++;
+    this.#position++;
     return true;
   }
 
   #expect(token: string): void {
-    if (!this.#takes(token)) throw new SyntaxProblem();
+    if (!this.#accept(token)) throw new DelaySyntaxError();
   }
 }
 
-/** Microseconds until the next attempt; null: there is none. */
+/** Returns the delay before attempt number `times`, in microseconds. Null if there is no further attempt. */
 export function delayUs(delay: Delay, times: number, random: Random): number | null {
   if (delay === null) return null;
-  const value = new Reckoner(delay, times, random).result();
+  const value = new DelayEvaluator(delay, times, random).result();
   return typeof value === 'number' && value >= 0 ? Math.round(value * 1000) : null;
 }
 
-function isReadable(text: string): boolean {
+function isValidDelay(text: string): boolean {
   try {
     delayUs(text, 1, () => 0);
     return true;
-  } catch (problem) {
-    if (problem instanceof SyntaxProblem) return false;
-    throw problem;
+  } catch (error) {
+    if (error instanceof DelaySyntaxError) return false;
+    throw error;
   }
 }
 
@@ -212,10 +224,10 @@ export function delay(fallback: string): Option<Delay> {
   return {
     fallback,
     expected: 'a number of milliseconds, false, or a function such as (times) => Math.min(times * 50, 2000)',
-    read(written) {
-      if (written === null || written === false) return { value: null };
-      const text = String(written);
-      return isReadable(text) ? { value: text } : null;
+    read(input) {
+      if (input === null || input === false) return { value: null };
+      const text = String(input);
+      return isValidDelay(text) ? { value: text } : null;
     },
   };
 }

@@ -1,4 +1,7 @@
-/** The client libraries that are modelled, by the names under which people know them. */
+/**
+ * The registry of modelled client libraries, by their usual names, and the process behaviour that runs an
+ * application with one of them.
+ */
 
 import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
@@ -23,7 +26,7 @@ import type { OptionTable } from './options.ts';
 import { redisPy } from './redisPy/redisPy.ts';
 import { redisson } from './redisson.ts';
 
-// biome-ignore lint/suspicious/noExplicitAny: each library knows its own memory
+// biome-ignore lint/suspicious/noExplicitAny: each library has its own state type
 type AnyLibrary = Library<any>;
 
 export const LIBRARIES: Readonly<Record<string, AnyLibrary>> = {
@@ -36,31 +39,33 @@ export const LIBRARIES: Readonly<Record<string, AnyLibrary>> = {
   redisson,
 };
 
-/** A library in a version whose options are known. */
+/** A modelled version of a library, with its option table. */
 export interface KnownLibrary {
   readonly library: string;
   readonly version: string;
   readonly options: OptionTable;
 }
 
-/** `ioredis`, or `ioredis@5` for a version of its own; null: it is not modelled. */
+/**
+ * Looks up a library by name (`ioredis`) or by name and version (`ioredis@5`). Null if it is not modelled.
+ */
 export function findLibrary(like: string): KnownLibrary | null {
   const [name, wanted] = like.split('@');
-  // The table's own text, not an equal one: it is looked up with every write.
+  // Use the registry's own key string rather than an equal copy: it is looked up on every write.
   const library = Object.keys(LIBRARIES).find((each) => each === name);
   if (library === undefined) return null;
   const { versions } = LIBRARIES[library]!;
   const known = Object.keys(versions).toReversed();
-  const version = wanted === undefined ? known[0] : known.find((each) => isWithin(wanted, each));
+  const version = wanted === undefined ? known[0] : known.find((each) => matchesVersion(wanted, each));
   return version === undefined ? null : { library, version, options: versions[version]! };
 }
 
-/** 5 and 5.4 are within what is known as 5, 6 within 6.2; 6.1 is not. */
-function isWithin(wanted: string, known: string): boolean {
+/** True if one version is a prefix of the other: 5 and 5.4 match 5, and 6 matches 6.2, but 6.1 does not. */
+function matchesVersion(wanted: string, known: string): boolean {
   return `${wanted}.`.startsWith(`${known}.`) || `${known}.`.startsWith(`${wanted}.`);
 }
 
-/** As they are asked for. */
+/** The library names, with and without each modelled version, as written in a scenario's `like`. */
 export const LIBRARY_NAMES: readonly string[] = Object.entries(LIBRARIES).flatMap(([name, { versions }]) => [
   name,
   ...Object.keys(versions).map((version) => `${name}@${version}`),
@@ -68,22 +73,33 @@ export const LIBRARY_NAMES: readonly string[] = Object.entries(LIBRARIES).flatMa
 
 const libraryOf = ({ spec }: Application): AnyLibrary => LIBRARIES[spec.library]!;
 
-/** While a write is under way the next slot is waited for first: its reply nearly always comes before. */
-function nextUs({ isWriting, nextWriteUs, timers }: Application, nowUs: number): number {
+/**
+ * Returns the next wake-up time. During a write, the next write slot still counts until it has passed,
+ * because the reply almost always arrives before that slot.
+ */
+function nextWakeUs({ isWriting, nextWriteUs, timers }: Application, nowUs: number): number {
   let dueUs = isWriting && nextWriteUs <= nowUs ? NEVER : nextWriteUs;
-  // By index: `of` makes an object of each time.
+  // An index loop, because `for...of` would box each number.
   for (let timer = 0; timer < timers.length; timer++) if (timers[timer]! < dueUs) dueUs = timers[timer]!;
   return smallInteger(dueUs);
 }
 
-/** After each stimulus; a subscription ends with its connection, whoever closed it. */
-function goOn(application: Application, host: Host): void {
+/**
+ * Runs after every event: ends the subscription if either side has closed its connection, and schedules the
+ * next wake-up.
+ */
+function afterEvent(application: Application, host: Host): void {
   const { subscription } = application;
   if (subscription !== 0 && host.peerAddress(subscription) === '') endSubscription(application, host);
-  host.wakeAt(nextUs(application, host.nowUs));
+  host.wakeAt(nextWakeUs(application, host.nowUs));
 }
 
-function hear(application: Application, host: Host, connection: ConnectionId, message: Message): void {
+function dispatchMessage(
+  application: Application,
+  host: Host,
+  connection: ConnectionId,
+  message: Message,
+): void {
   const library = libraryOf(application);
   if (application.subscription !== connection || message.kind !== 'message') {
     application.heard = message;
@@ -100,7 +116,7 @@ export const libraryBehaviour: Behaviour<ApplicationSpec, Application, null> = {
     const library = LIBRARIES[spec.library]!;
     const application = createApplication(spec, library, host);
     library.start(application, host);
-    goOn(application, host);
+    afterEvent(application, host);
     return application;
   },
 
@@ -108,23 +124,23 @@ export const libraryBehaviour: Behaviour<ApplicationSpec, Application, null> = {
 
   connected(application, host, connection) {
     libraryOf(application).connected(application, host, connection);
-    goOn(application, host);
+    afterEvent(application, host);
   },
 
   failed(application, host, connection, reason) {
     libraryOf(application).lost(application, host, connection, CONNECT_FAILURES[reason]);
-    goOn(application, host);
+    afterEvent(application, host);
   },
 
   closed(application, host, connection) {
     libraryOf(application).lost(application, host, connection, 'CLOSED');
-    goOn(application, host);
+    afterEvent(application, host);
   },
 
   receive(application, host, connection, message) {
     if (application.received === null) libraryOf(application).receive(application, host, connection, message);
-    else hear(application, host, connection, message);
-    goOn(application, host);
+    else dispatchMessage(application, host, connection, message);
+    afterEvent(application, host);
   },
 
   wake(application, host) {
@@ -139,7 +155,7 @@ export const libraryBehaviour: Behaviour<ApplicationSpec, Application, null> = {
       beginWrite(application, host);
       library.write(application, host);
     }
-    goOn(application, host);
+    afterEvent(application, host);
   },
 
   resumed() {},

@@ -1,6 +1,7 @@
 /**
- * Jedis 7.5, `RedisSentinelClient`. A thread for each sentinel asks it for the master, then listens for +switch-master; after a
- * switch new connections go to the new master. Every call blocks, for `socketTimeoutMillis` at most, and nothing is tried twice.
+ * The model of Jedis 7.5's `RedisSentinelClient`. One thread per Sentinel asks for the master and then
+ * subscribes to +switch-master; after a switch, new connections go to the new master. Every call blocks for
+ * at most `socketTimeoutMillis`, and nothing is retried.
  */
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
@@ -34,7 +35,7 @@ const CLIENT = {
   database: inert,
 };
 
-/** What the builder takes, and the constructor of `SentineledConnectionProvider`. */
+/** The options of the builder and of the `SentineledConnectionProvider` constructor. */
 const OPTIONS = {
   clientConfig: CLIENT,
   sentinelClientConfig: CLIENT,
@@ -43,29 +44,29 @@ const OPTIONS = {
 
 const TIMER = { blocked: 0, listeners: 1 } as const;
 
-/** A thread that listens to a sentinel. */
+/** A thread that monitors one Sentinel. */
 interface Listener {
   readonly address: SentinelAddress;
   line: Line | null;
-  /** It has been told who the master is. */
+  /** True once the Sentinel has answered the query for the master. */
   isTold: boolean;
-  /** When it gives the sentinel up, or tries it again. */
+  /** When the connection or query times out or, while disconnected, when the thread reconnects. */
   dueUs: number;
 }
 
-interface Jedis {
+interface JedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly listeners: readonly Listener[];
   master: Endpoint | null;
   line: Line | null;
 
-  /** The server has closed the idle connection; the next call finds out. */
+  /** True if the server has closed the idle connection, which the next call discovers. */
   isStale: boolean;
 }
 
-type Client = Application<Jedis>;
+type Client = Application<JedisState>;
 
-function create({ options, sentinels }: ApplicationSpec): Jedis {
+function createState({ options, sentinels }: ApplicationSpec): JedisState {
   return {
     options: optionsInForce(OPTIONS, options),
     listeners: sentinels.map((address) => ({ address, line: null, isTold: false, dueUs: NEVER })),
@@ -85,14 +86,14 @@ function listen(client: Client, host: Host, listener: Listener): void {
   if (listener.line === null) stopListening(client, host, listener);
 }
 
-/** Until `subscribeRetryWaitTimeMillis` have passed. */
+/** Disconnects a listener, which reconnects after `subscribeRetryWaitTimeMillis`. */
 function stopListening(client: Client, host: Host, listener: Listener): void {
   closeLine(host, listener.line);
   listener.line = null;
   listener.dueUs = host.nowUs + client.own.options.subscribeRetryWaitTimeMillis;
 }
 
-/** Each thread has its own time; one timer wakes them all. */
+/** Sets the timer that all listener threads share to their earliest deadline. */
 function scheduleListeners({ own, timers }: Client): void {
   timers[TIMER.listeners] = Math.min(...own.listeners.map(({ dueUs }) => dueUs));
 }
@@ -107,16 +108,16 @@ function wakeListeners(client: Client, host: Host): void {
 }
 
 function onSentinelMessage(client: Client, host: Host, listener: Listener, message: Message): void {
-  const line = listener.line!;
+  const link = listener.line!;
   const { masterName } = client.spec;
-  if (line.greetings > 0) {
-    if (--line.greetings > 0) return;
-    host.send(line.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', masterName] });
+  if (link.greetings > 0) {
+    if (--link.greetings > 0) return;
+    host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', masterName] });
   } else if (!listener.isTold) {
     const [address, port] = textsOf(message as Reply);
     listener.isTold = true;
     listener.dueUs = NEVER;
-    host.send(line.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
+    host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
     if (typeof address === 'string') changeMaster(client, host, { host: address, port: Number(port) });
   } else if (message.kind === 'message' && typeof message.payload === 'string') {
     const [name, , , address, port] = message.payload.split(' ');
@@ -124,14 +125,14 @@ function onSentinelMessage(client: Client, host: Host, listener: Listener, messa
   }
 }
 
-/** Closes the idle connection; one in use is left to its reply. */
+/** Switches to a new master. An idle connection is closed; one in use stays open until its reply arrives. */
 function changeMaster(client: Client, host: Host, master: Endpoint): void {
   const { own } = client;
   if (own.master !== null && isSame(own.master, master)) return;
   const isFirst = own.master === null;
   own.master = master;
   if (isFirst && client.isWriting) write(client, host);
-  else if (!client.isWriting) drop(client, host);
+  else if (!client.isWriting) dropConnection(client, host);
 }
 
 // --- Writes -----------------------------------------------------------------------------------------------------
@@ -170,38 +171,38 @@ function awaitReply(client: Client, host: Host): void {
 
 function onReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const line = own.line!;
-  if (line.greetings > 0) {
-    if (--line.greetings === 0) send(client, host);
+  const link = own.line!;
+  if (link.greetings > 0) {
+    if (--link.greetings === 0) send(client, host);
     return;
   }
   stopTimer(client, TIMER.blocked);
   if (reply.kind === 'error') reject(client, host, errorKind(reply.text));
   else acknowledge(client, host);
-  if (!isSame(line.endpoint, own.master!)) drop(client, host);
+  if (!isSame(link.endpoint, own.master!)) dropConnection(client, host);
 }
 
-function fail(client: Client, host: Host, why: OwnRefusal): void {
+function fail(client: Client, host: Host, reason: OwnRefusal): void {
   stopTimer(client, TIMER.blocked);
-  drop(client, host);
-  reject(client, host, why);
+  dropConnection(client, host);
+  reject(client, host, reason);
 }
 
-function drop({ own }: Client, host: Host): void {
+function dropConnection({ own }: Client, host: Host): void {
   closeLine(host, own.line);
   own.line = null;
   own.isStale = false;
 }
 
-// --- What it hears ----------------------------------------------------------------------------------------------
+// --- Event handlers ---------------------------------------------------------------------------------------------
 
-function listenerOn({ listeners }: Jedis, connection: ConnectionId): Listener | undefined {
+function findListener({ listeners }: JedisState, connection: ConnectionId): Listener | undefined {
   return listeners.find(({ line }) => line?.connection === connection);
 }
 
-export const jedis: Library<Jedis> = {
+export const jedis: Library<JedisState> = {
   versions: { '7.5': OPTIONS },
-  create,
+  create: createState,
 
   start(client, host) {
     for (const listener of client.own.listeners) listen(client, host, listener);
@@ -218,21 +219,21 @@ export const jedis: Library<Jedis> = {
       awaitReply(client, host);
       return;
     }
-    const listener = listenerOn(own, connection);
+    const listener = findListener(own, connection);
     if (listener === undefined) return;
     greet(host, listener.line!, listener.address);
     listener.dueUs = host.nowUs + (own.options.sentinelClientConfig.socketTimeoutMillis || NEVER);
     scheduleListeners(client);
   },
 
-  lost(client, host, connection, why) {
+  lost(client, host, connection, reason) {
     const { own } = client;
     if (own.line?.connection === connection) {
-      if (client.isWriting) fail(client, host, why);
+      if (client.isWriting) fail(client, host, reason);
       else own.isStale = true;
       return;
     }
-    const listener = listenerOn(own, connection);
+    const listener = findListener(own, connection);
     if (listener === undefined) return;
     stopListening(client, host, listener);
     scheduleListeners(client);
@@ -244,7 +245,7 @@ export const jedis: Library<Jedis> = {
       onReply(client, host, message as Reply);
       return;
     }
-    const listener = listenerOn(own, connection);
+    const listener = findListener(own, connection);
     if (listener === undefined) return;
     onSentinelMessage(client, host, listener, message);
     scheduleListeners(client);

@@ -1,8 +1,9 @@
 /**
- * Lettuce 7.7. `RedisClient.connect` makes one connection, and asks the sentinels one after the other whenever it connects. It listens
- * to none of them, so it stays with a master until the connection ends. Commands wait meanwhile, for `timeout` at most, and are sent
- * again; one that runs into it leaves the connection as it is. `MasterReplica.connect` listens to all sentinels, and asks one of them
- * 5 s after the first news of a failover.
+ * The model of Lettuce 7.7. `RedisClient.connect` opens one connection and asks the Sentinels in order each
+ * time it connects. It subscribes to none of them, so it stays with a master until the connection ends. While
+ * disconnected, commands are buffered for at most `timeout` and then resent; a command timeout does not close
+ * the connection. `MasterReplica.connect` subscribes to all Sentinels and refreshes the topology 5 s after
+ * the first failover event.
  */
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
@@ -30,59 +31,59 @@ import {
 import { duration, flag, inert, type OptionsOf, oneOf, optionsInForce } from './options.ts';
 import { endpointsOf } from './sentinelReplies.ts';
 
-/** By the names of their builders. */
+/** The options, named after Lettuce's builder methods. */
 const OPTIONS = {
-  /** Whose `connect` is called. */
+  /** The class whose `connect` method the application calls. */
   connect: oneOf(['RedisClient', 'MasterReplica']),
   timeout: duration('60s', '0s'),
   clientOptions: {
     autoReconnect: flag(true),
     disconnectedBehavior: oneOf(['DEFAULT', 'ACCEPT_COMMANDS', 'REJECT_COMMANDS']),
     pingBeforeActivateConnection: inert,
-    /** `keepAlive(true)` begins to probe after two hours; `KeepAliveOptions` are not modelled. */
+    /** `keepAlive(true)` starts probing after two hours; `KeepAliveOptions` are not modelled. */
     socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: flag(false), tcpNoDelay: inert },
   },
   clientResources: { reconnectDelay: duration(null, 'Delay.exponential()') },
 };
 
 const TIMER = {
-  /** The next attempt to connect. */
+  /** The next connection attempt. */
   reconnect: 0,
-  /** The sentinel that is asked has not accepted in time, or has been silent for too long. */
+  /** The connect or reply timeout of the queried Sentinel. */
   asking: 1,
-  /** The same of the master. */
+  /** The connect or handshake timeout of the master. */
   connecting: 2,
   command: 3,
-  /** After news of a failover. */
+  /** The topology refresh after a failover event. */
   refresh: 4,
   checking: 5,
 } as const;
 
-interface Lettuce {
+interface LettuceState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly sentinels: readonly SentinelAddress[];
-  /** Its clock ticks since then. */
+  /** The origin of the ticks of Lettuce's timer. */
   startedUs: number;
-  /** The place of the sentinel that is asked, and whether it has accepted. */
+  /** The index of the queried Sentinel, and whether it has accepted the connection. */
   asked: number;
   isReached: boolean;
   sentinel: Line | null;
-  /** To the sentinels whose news are heard. */
+  /** Connections subscribed to Sentinel events (`MasterReplica` only). */
   listeners: Line[];
-  /** Who the master is now, while the old one is still checked. */
+  /** The newly reported master, while the old one is still being checked. */
   heir: Endpoint | null;
   check: Line | null;
   masterAt: Endpoint | null;
   master: Line | null;
   isReady: boolean;
   attempts: number;
-  /** Numbers of the writes that the master has not answered, oldest first. */
+  /** Sequence numbers of the writes that the master has not answered, oldest first. */
   sent: number[];
 }
 
-type Client = Application<Lettuce>;
+type Client = Application<LettuceState>;
 
-function create({ options, sentinels }: ApplicationSpec): Lettuce {
+function createState({ options, sentinels }: ApplicationSpec): LettuceState {
   return {
     options: optionsInForce(OPTIONS, options),
     sentinels,
@@ -101,21 +102,21 @@ function create({ options, sentinels }: ApplicationSpec): Lettuce {
   };
 }
 
-const connectTimeout = ({ options }: Lettuce) => options.clientOptions.socketOptions.connectTimeout;
+const connectTimeout = ({ options }: LettuceState) => options.clientOptions.socketOptions.connectTimeout;
 
-// --- Who is the master? -----------------------------------------------------------------------------------------
+// --- Master lookup ----------------------------------------------------------------------------------------------
 
-function ask(client: Client, host: Host, place: number): void {
+function askSentinel(client: Client, host: Host, index: number): void {
   const { own } = client;
-  const sentinel = own.sentinels[place];
-  own.asked = place;
+  const sentinel = own.sentinels[index];
+  own.asked = index;
   own.isReached = false;
   if (sentinel === undefined) {
-    nobodyNamed(client, host);
+    onLookupFailed(client, host);
     return;
   }
   own.sentinel = openLine(host, sentinel);
-  if (own.sentinel === null) ask(client, host, place + 1);
+  if (own.sentinel === null) askSentinel(client, host, index + 1);
   else setTimer(client, host, TIMER.asking, connectTimeout(own));
 }
 
@@ -125,15 +126,15 @@ function closeSentinel(client: Client, host: Host): void {
   client.own.sentinel = null;
 }
 
-/** Another one is asked only where this one cannot be reached. */
-function sentinelFailed(client: Client, host: Host): void {
+/** Handles a failed Sentinel query. The next Sentinel is asked only if this one could not be reached. */
+function onSentinelFailed(client: Client, host: Host): void {
   closeSentinel(client, host);
-  if (client.own.isReached) nobodyNamed(client, host);
-  else ask(client, host, client.own.asked + 1);
+  if (client.own.isReached) onLookupFailed(client, host);
+  else askSentinel(client, host, client.own.asked + 1);
 }
 
-/** Then the last master has to do. */
-function nobodyNamed(client: Client, host: Host): void {
+/** Falls back to the last known master when no Sentinel has reported one. */
+function onLookupFailed(client: Client, host: Host): void {
   const { own } = client;
   if (own.master !== null) return;
   if (own.masterAt === null) reconnectLater(client, host);
@@ -142,10 +143,10 @@ function nobodyNamed(client: Client, host: Host): void {
 
 function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   const { own, spec } = client;
-  const line = own.sentinel!;
-  if (line.greetings > 0) {
-    if (--line.greetings > 0) return;
-    host.send(line.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
+  const link = own.sentinel!;
+  if (link.greetings > 0) {
+    if (--link.greetings > 0) return;
+    host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
     return;
   }
   if (own.heir !== null) {
@@ -153,23 +154,26 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
     return;
   }
   const [address, port] = textsOf(reply);
-  const named = port === undefined ? null : { host: address!, port: Number(port) };
-  if (named !== null && isSuccessor(own, named)) {
-    own.heir = named;
-    host.send(line.connection, { kind: 'SENTINEL', words: ['REPLICAS', spec.masterName] });
+  const reported = port === undefined ? null : { host: address!, port: Number(port) };
+  if (reported !== null && isNewMaster(own, reported)) {
+    own.heir = reported;
+    host.send(link.connection, { kind: 'SENTINEL', words: ['REPLICAS', spec.masterName] });
     return;
   }
   closeSentinel(client, host);
-  if (named === null) nobodyNamed(client, host);
-  else if (own.master === null) connect(client, host, named);
+  if (reported === null) onLookupFailed(client, host);
+  else if (own.master === null) connect(client, host, reported);
 }
 
-const isSuccessor = ({ options, masterAt }: Lettuce, named: Endpoint) =>
-  options.connect === 'MasterReplica' && masterAt !== null && !isSame(masterAt, named);
+const isNewMaster = ({ options, masterAt }: LettuceState, reported: Endpoint) =>
+  options.connect === 'MasterReplica' && masterAt !== null && !isSame(masterAt, reported);
 
-// --- A successor, for MasterReplica -----------------------------------------------------------------------------
+// --- Switching to a new master (MasterReplica) ------------------------------------------------------------------
 
-/** All servers that are not known to be down have to answer first, or to be out of reach; the old master may do neither. */
+/**
+ * Before the switch, every replica that is not flagged as down must answer or fail to connect. A paused old
+ * master does neither, which delays the switch until a timeout.
+ */
 function onReplicas(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
   closeSentinel(client, host);
@@ -181,10 +185,10 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
   else setTimer(client, host, TIMER.checking, connectTimeout(own));
 }
 
-/** What waits for the old one fails. */
+/** Switches to the new master. A command that is waiting for the old master fails. */
 function changeMaster(client: Client, host: Host): void {
   const { own } = client;
-  const heir = own.heir!;
+  const newMaster = own.heir!;
   closeLine(host, own.check);
   own.check = null;
   own.heir = null;
@@ -192,14 +196,14 @@ function changeMaster(client: Client, host: Host): void {
   stopTimer(client, TIMER.reconnect);
   dropMaster(client, host);
   if (client.isWriting) fail(client, host);
-  connect(client, host, heir);
+  connect(client, host, newMaster);
 }
 
-// --- News -------------------------------------------------------------------------------------------------------
+// --- Sentinel events --------------------------------------------------------------------------------------------
 
-const NEWS_US = 5_000_000;
-const NEWS = ['+elected-leader', '+reset-master', '+switch-master'];
-const NEWS_OF_REPLICAS = [
+const REFRESH_DELAY_US = 5_000_000;
+const MASTER_EVENTS = ['+elected-leader', '+reset-master', '+switch-master'];
+const REPLICA_EVENTS = [
   '+slave',
   '+sdown',
   '-sdown',
@@ -209,27 +213,28 @@ const NEWS_OF_REPLICAS = [
 ];
 
 function listen({ own }: Client, host: Host): void {
-  const lines = own.sentinels.map((sentinel) => openLine(host, sentinel));
-  own.listeners = lines.filter((line) => line !== null);
+  const links = own.sentinels.map((sentinel) => openLine(host, sentinel));
+  own.listeners = links.filter((link) => link !== null);
 }
 
-/** What is said until the sentinel is asked changes nothing. */
-function onNews(client: Client, host: Host, line: Line, message: Message): void {
+/** Schedules a topology refresh on a relevant event. Further events before the refresh do not postpone it. */
+function onSentinelEvent(client: Client, host: Host, link: Line, message: Message): void {
   if (message.kind !== 'message') {
-    if (line.greetings > 0 && --line.greetings === 0)
-      host.send(line.connection, { kind: 'PSUBSCRIBE', patterns: ['*'] });
+    if (link.greetings > 0 && --link.greetings === 0)
+      host.send(link.connection, { kind: 'PSUBSCRIBE', patterns: ['*'] });
     return;
   }
   const { channel, payload } = message;
-  const isOfReplica = String(payload).includes(`@ ${client.spec.masterName} `);
-  const isNews = NEWS.includes(channel) || (isOfReplica && NEWS_OF_REPLICAS.includes(channel));
-  if (isNews && client.timers[TIMER.refresh] === NEVER) setTimer(client, host, TIMER.refresh, NEWS_US);
+  const isReplicaEvent = String(payload).includes(`@ ${client.spec.masterName} `);
+  const isRelevant = MASTER_EVENTS.includes(channel) || (isReplicaEvent && REPLICA_EVENTS.includes(channel));
+  if (isRelevant && client.timers[TIMER.refresh] === NEVER)
+    setTimer(client, host, TIMER.refresh, REFRESH_DELAY_US);
 }
 
 function refresh(client: Client, host: Host): void {
   closeSentinel(client, host);
   client.own.heir = null;
-  ask(client, host, 0);
+  askSentinel(client, host, 0);
 }
 
 // --- The connection to the master -------------------------------------------------------------------------------
@@ -238,7 +243,7 @@ function connect(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
   own.masterAt = endpoint;
   own.master = openLine(host, endpoint);
-  if (own.master === null) masterLost(client, host);
+  if (own.master === null) onMasterLost(client, host);
   else setTimer(client, host, TIMER.connecting, connectTimeout(own));
 }
 
@@ -251,50 +256,52 @@ function dropMaster(client: Client, host: Host): void {
   own.sent = [];
 }
 
-function masterLost(client: Client, host: Host): void {
+function onMasterLost(client: Client, host: Host): void {
   dropMaster(client, host);
   if (client.own.options.clientOptions.autoReconnect) reconnectLater(client, host);
-  if (client.isWriting) hold(client, host);
+  if (client.isWriting) bufferOrReject(client, host);
 }
 
-/** `Delay.exponential()`: 1, 2, 4 ms and so on. */
-const LONGEST_DELAY_US = 30_000_000;
-/** So often its clock looks for what is due. */
+/** The upper limit of `Delay.exponential()`, which waits 1, 2, 4 ms and so on. */
+const MAX_RECONNECT_DELAY_US = 30_000_000;
+/** The tick interval of Lettuce's timer; a reconnect starts only on a tick. */
 const TICK_US = 100_000;
 
 function reconnectLater({ own, timers }: Client, host: Host): void {
   const { reconnectDelay } = own.options.clientResources;
-  const delayUs = reconnectDelay ?? Math.min(1000 * 2 ** own.attempts, LONGEST_DELAY_US);
+  const delayUs = reconnectDelay ?? Math.min(1000 * 2 ** own.attempts, MAX_RECONNECT_DELAY_US);
   own.attempts++;
   const ticks = Math.floor((host.nowUs + delayUs - own.startedUs) / TICK_US) + 1;
   timers[TIMER.reconnect] = own.startedUs + ticks * TICK_US;
 }
 
-/** What it computes for each attempt: with that, what was due after 4.096 s misses a tick. */
-const ATTEMPT_US = 5000;
+/** CPU time for each reconnect attempt. It makes the attempt that is due after 4.096 s miss a tick. */
+const RECONNECT_CPU_US = 5000;
 
-/** A connection of `MasterReplica` belongs to one server. */
+/**
+ * Reconnects. A `MasterReplica` connection is bound to one server; `RedisClient` asks the Sentinels again.
+ */
 function reconnect(client: Client, host: Host): void {
-  compute(client, host, ATTEMPT_US);
+  compute(client, host, RECONNECT_CPU_US);
   const { masterAt, options } = client.own;
   if (options.connect === 'MasterReplica' && masterAt !== null) connect(client, host, masterAt);
-  else ask(client, host, 0);
+  else askSentinel(client, host, 0);
 }
 
 function onMasterReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const line = own.master!;
-  if (line.greetings === 0) {
+  const link = own.master!;
+  if (link.greetings === 0) {
     const sequence = own.sent.shift()!;
     if (sequence === client.sequence) stopTimer(client, TIMER.command);
     settle(client, host, sequence, reply);
     return;
   }
-  if (--line.greetings > 0) return;
+  if (--link.greetings > 0) return;
   stopTimer(client, TIMER.connecting);
   own.isReady = true;
   own.attempts = 0;
-  client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
+  client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
   if (client.isWriting) send(client, host);
 }
 
@@ -305,12 +312,15 @@ function send(client: Client, host: Host): void {
   client.own.sent.push(client.sequence);
 }
 
-/** Until there is a connection again, unless it is told not to. */
-function hold(client: Client, host: Host): void {
+/**
+ * Buffers the current command until the client reconnects, or rejects it if `disconnectedBehavior` and
+ * `autoReconnect` require that.
+ */
+function bufferOrReject(client: Client, host: Host): void {
   const { autoReconnect, disconnectedBehavior } = client.own.options.clientOptions;
-  const isHeld =
+  const isBuffered =
     disconnectedBehavior === 'DEFAULT' ? autoReconnect : disconnectedBehavior === 'ACCEPT_COMMANDS';
-  if (!isHeld) fail(client, host);
+  if (!isBuffered) fail(client, host);
 }
 
 function fail(client: Client, host: Host): void {
@@ -318,23 +328,23 @@ function fail(client: Client, host: Host): void {
   reject(client, host, 'CLOSED');
 }
 
-// --- What it hears ----------------------------------------------------------------------------------------------
+// --- Event handlers ---------------------------------------------------------------------------------------------
 
-export const lettuce: Library<Lettuce> = {
+export const lettuce: Library<LettuceState> = {
   versions: { '7.7': OPTIONS },
-  create,
+  create: createState,
 
   start(client, host) {
     client.own.startedUs = host.nowUs + drawBelow(client.luck, TICK_US);
     if (client.own.options.connect === 'MasterReplica') listen(client, host);
-    ask(client, host, 0);
+    askSentinel(client, host, 0);
   },
 
   write(client, host) {
     const { isReady, options } = client.own;
     setTimer(client, host, TIMER.command, options.timeout);
     if (isReady) send(client, host);
-    else hold(client, host);
+    else bufferOrReject(client, host);
   },
 
   connected(client, host, connection) {
@@ -350,18 +360,18 @@ export const lettuce: Library<Lettuce> = {
       greet(host, own.sentinel, own.sentinels[own.asked]!);
       setTimer(client, host, TIMER.asking, own.options.timeout);
     } else {
-      const line = listenerOn(own, connection);
-      const address = own.sentinels.find((each) => line !== undefined && isSame(each, line.endpoint));
-      if (line !== undefined) greet(host, line, address!);
+      const link = findListener(own, connection);
+      const address = own.sentinels.find((each) => link !== undefined && isSame(each, link.endpoint));
+      if (link !== undefined) greet(host, link, address!);
     }
   },
 
   lost(client, host, connection) {
     const { own } = client;
-    if (own.master?.connection === connection) masterLost(client, host);
-    else if (own.sentinel?.connection === connection) sentinelFailed(client, host);
+    if (own.master?.connection === connection) onMasterLost(client, host);
+    else if (own.sentinel?.connection === connection) onSentinelFailed(client, host);
     else if (own.check?.connection === connection) changeMaster(client, host);
-    else own.listeners = own.listeners.filter((line) => line.connection !== connection);
+    else own.listeners = own.listeners.filter((link) => link.connection !== connection);
   },
 
   receive(client, host, connection, message) {
@@ -370,21 +380,21 @@ export const lettuce: Library<Lettuce> = {
     else if (own.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
     else if (own.check?.connection === connection) changeMaster(client, host);
     else {
-      const line = listenerOn(own, connection);
-      if (line !== undefined) onNews(client, host, line, message);
+      const link = findListener(own, connection);
+      if (link !== undefined) onSentinelEvent(client, host, link, message);
     }
   },
 
   timers: [
     reconnect,
-    sentinelFailed,
-    masterLost,
+    onSentinelFailed,
+    onMasterLost,
     (client, host) => reject(client, host, 'TIMEOUT'),
     refresh,
     changeMaster,
   ],
 };
 
-function listenerOn({ listeners }: Lettuce, connection: ConnectionId): Line | undefined {
-  return listeners.find((line) => line.connection === connection);
+function findListener({ listeners }: LettuceState, connection: ConnectionId): Line | undefined {
+  return listeners.find((link) => link.connection === connection);
 }

@@ -1,14 +1,14 @@
-/** The options of client libraries, by their own names: what each may be, and what it is when nobody says. */
+/** Parsers and defaults for the options of client libraries, which keep the libraries' own option names. */
 
 export interface Option<T> {
   readonly fallback: T;
-  /** What is expected, for people. */
+  /** A description of the valid values, for error messages. */
   readonly expected: string;
-  /** Null: this is no value for it. */
-  read(written: unknown): { readonly value: T } | null;
+  /** Parses a value from a scenario. Null if the value is invalid. */
+  read(input: unknown): { readonly value: T } | null;
 }
 
-/** Options, some of them in groups. */
+/** A library's options by name, possibly in nested groups. */
 export interface OptionTable {
   readonly [name: string]: Option<unknown> | OptionTable;
 }
@@ -25,41 +25,39 @@ function numeric(unitUs: number, expected: string) {
   return <T extends number | null>(fallback: T): Option<T | number> => ({
     fallback: fallback === null ? fallback : fallback * unitUs,
     expected: fallback === null ? `${expected}, or null` : expected,
-    read(written) {
-      if (written === null && fallback === null) return { value: fallback };
-      if (typeof written !== 'number' || !(written >= 0)) return null;
-      return { value: Math.round(written * unitUs) };
+    read(input) {
+      if (input === null && fallback === null) return { value: fallback };
+      if (typeof input !== 'number' || !(input >= 0)) return null;
+      return { value: Math.round(input * unitUs) };
     },
   });
 }
 
-/** Kept in microseconds. */
+/** An option written in milliseconds and stored in microseconds. */
 export const milliseconds = numeric(1000, 'a number of milliseconds');
-/** Kept in microseconds. */
+/** An option written in seconds and stored in microseconds. */
 export const seconds = numeric(1_000_000, 'a number of seconds');
 export const count = numeric(1, 'a number');
 
-export const wholeWithin = (least: number, most: number, option: Option<number>): Option<number> => ({
+export const wholeWithin = (min: number, max: number, option: Option<number>): Option<number> => ({
   ...option,
-  expected: `a whole number from ${least} to ${most}`,
-  read: (written) =>
-    Number.isInteger(written) && Number(written) >= least && Number(written) <= most
-      ? option.read(written)
-      : null,
+  expected: `a whole number from ${min} to ${max}`,
+  read: (input) =>
+    Number.isInteger(input) && Number(input) >= min && Number(input) <= max ? option.read(input) : null,
 });
 
-/** `none` is how the library is told that there shall be none. */
+/** A count for which the library uses the special value `none` to mean zero. */
 export const countOrNone = (fallback: number, none: number): Option<number> => ({
   fallback,
   expected: `a number, or ${none} for none`,
-  read: (written) => (written === none ? { value: 0 } : count(fallback).read(written)),
+  read: (input) => (input === none ? { value: 0 } : count(fallback).read(input)),
 });
 
-/** Null is how the library is told that there shall be no limit. */
+/** Wraps an option so that it also accepts null, which means no limit. */
 export const orNull = <T>(option: Option<T>): Option<T | null> => ({
   ...option,
   expected: `${option.expected}, or null`,
-  read: (written) => (written === null ? { value: null } : option.read(written)),
+  read: (input) => (input === null ? { value: null } : option.read(input)),
 });
 
 const UNITS_US: Readonly<Record<string, number>> = {
@@ -70,11 +68,14 @@ const UNITS_US: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 
-/** Kept in microseconds. `none` is how the library is told not to wait for an end. */
+/**
+ * An option written like `500ms` and stored in microseconds. The special value `none` is stored as null, for
+ * example to disable a timeout.
+ */
 export function duration(fallback: string | null, none: string | number): Option<number | null> {
-  const read = (written: unknown): { readonly value: number | null } | null => {
-    if (written === none) return { value: null };
-    const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(String(written)) ?? [];
+  const read = (input: unknown): { readonly value: number | null } | null => {
+    if (input === none) return { value: null };
+    const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(String(input)) ?? [];
     return amount === undefined ? null : { value: Math.round(Number(amount) * UNITS_US[unit]!) };
   };
   return {
@@ -88,42 +89,42 @@ export function flag(fallback: boolean): Option<boolean> {
   return {
     fallback,
     expected: 'true or false',
-    read: (written) => (typeof written === 'boolean' ? { value: written } : null),
+    read: (input) => (typeof input === 'boolean' ? { value: input } : null),
   };
 }
 
-/** Some of these words. */
+/** An option that takes a list of values from `known`. The default is the empty list. */
 export function words(known: readonly string[]): Option<readonly string[]> {
   return {
     fallback: [],
     expected: `a list of ${known.join(', ')}`,
-    read: (written) =>
-      Array.isArray(written) && written.every((word) => known.includes(word)) ? { value: written } : null,
+    read: (input) =>
+      Array.isArray(input) && input.every((word) => known.includes(word)) ? { value: input } : null,
   };
 }
 
-/** One of these words, the first when nobody says. */
+/** An option that takes one of the values in `known`. The first is the default. */
 export function oneOf<Word extends string>(known: readonly [Word, ...Word[]]): Option<Word> {
   return {
     fallback: known[0],
     expected: known.join(' or '),
-    read(written) {
-      const word = known.find((each) => each === written);
+    read(input) {
+      const word = known.find((each) => each === input);
       return word === undefined ? null : { value: word };
     },
   };
 }
 
-/** What changes nothing of an outage. */
+/** An option that is accepted with any value and ignored, because it does not affect an outage. */
 export const inert: Option<null> = {
   fallback: null,
   expected: 'anything',
   read: () => ({ value: null }),
 };
 
-/** The options as they are in force: what is written, and the defaults. */
-export function optionsInForce<Table extends OptionTable>(table: Table, written: unknown): OptionsOf<Table> {
-  const given = (written ?? {}) as Readonly<Record<string, unknown>>;
+/** Returns the effective options: the given values, completed with the defaults. */
+export function optionsInForce<Table extends OptionTable>(table: Table, input: unknown): OptionsOf<Table> {
+  const given = (input ?? {}) as Readonly<Record<string, unknown>>;
   const values = Object.entries(table).map(([name, entry]) => {
     if (!isOption(entry)) return [name, optionsInForce(entry, given[name])] as const;
     const read = name in given ? entry.read(given[name]) : null;

@@ -1,7 +1,8 @@
 /**
- * Redisson 4.7, `useSentinelServers`. It listens to no sentinel, but asks one for the master every `scanInterval`, and changes to the one
- * that it is told. A command without an answer is sent again after a while, over the same connection as long as there is no other
- * master; one that finds no connection waits for the next attempt. Read from its sources; not recorded.
+ * The model of Redisson 4.7's `useSentinelServers`. It subscribes to no Sentinel, but asks one for the master
+ * every `scanInterval` and switches to the reported address. An unanswered command is resent after a delay,
+ * over the same connection unless the master has changed; a command without a connection waits for its next
+ * attempt. Based on Redisson's source code, not on recordings.
  */
 import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
@@ -50,31 +51,34 @@ const COMMON = {
 const OPTIONS = {
   ...COMMON,
   retryAttempts: count(4),
-  /** As `EqualJitterDelay` takes them. */
+  /** The parameters of `EqualJitterDelay`. */
   retryDelay: { baseDelay: milliseconds(1000), maxDelay: milliseconds(2000) },
 };
 
-/** Up to 3.47. */
+/** The options up to version 3.47. */
 const OPTIONS_3_47 = { ...COMMON, retryAttempts: count(3), retryInterval: milliseconds(1500) };
 
 const TIMER = {
-  /** The next look at who the master is. */
+  /** The next scan for the master. */
   scan: 0,
-  /** The sentinel that is asked has not accepted in time, or has been silent for too long. */
+  /** The connect or reply timeout of the queried Sentinel. */
   asking: 1,
   connecting: 2,
-  /** What the command under way waits for. */
+  /** The current command's wait for a connection, a reply or a retry. */
   command: 3,
 } as const;
 
-interface Redisson {
+interface RedissonState {
   readonly options: OptionsOf<typeof COMMON>;
   readonly retryAttempts: number;
-  /** Between attempts: it doubles up to the longest, and half of it is luck. Null: it is always the same. */
+  /**
+   * The initial retry delay. It doubles up to `maxDelayUs`, and half of it is random. Null if the delay is
+   * always `maxDelayUs`.
+   */
   readonly baseDelayUs: number | null;
   readonly maxDelayUs: number;
   readonly sentinels: readonly SentinelAddress[];
-  /** Those that are still to be asked in this look, in an order that luck decides. */
+  /** The Sentinels still to ask in this scan, in random order. */
   toAsk: SentinelAddress[];
   asked: SentinelAddress | null;
   sentinel: Line | null;
@@ -83,11 +87,11 @@ interface Redisson {
   isReady: boolean;
   step: 'connection' | 'reply' | 'pause';
   attempt: number;
-  /** Numbers of the writes that the master has not answered, oldest first. */
+  /** Sequence numbers of the writes that the master has not answered, oldest first. */
   sent: number[];
 }
 
-type Client = Application<Redisson>;
+type Client = Application<RedissonState>;
 
 function retriesOf({ options, version }: ApplicationSpec) {
   if (version === '3.47') {
@@ -98,7 +102,7 @@ function retriesOf({ options, version }: ApplicationSpec) {
   return { retryAttempts, baseDelayUs: retryDelay.baseDelay, maxDelayUs: retryDelay.maxDelay };
 }
 
-function create(spec: ApplicationSpec): Redisson {
+function createState(spec: ApplicationSpec): RedissonState {
   const { options, sentinels } = spec;
   return {
     options: optionsInForce(COMMON, options),
@@ -116,57 +120,59 @@ function create(spec: ApplicationSpec): Redisson {
   };
 }
 
-// --- Who is the master? -----------------------------------------------------------------------------------------
+// --- Master lookup ----------------------------------------------------------------------------------------------
 
-function look(client: Client, host: Host): void {
+function scan(client: Client, host: Host): void {
   const { own, luck } = client;
-  const left = [...own.sentinels];
-  own.toAsk = own.sentinels.map(() => left.splice(drawBelow(luck, left.length), 1)[0]!);
-  askNext(client, host);
+  const remaining = [...own.sentinels];
+  own.toAsk = own.sentinels.map(() => remaining.splice(drawBelow(luck, remaining.length), 1)[0]!);
+  askNextSentinel(client, host);
 }
 
-function askNext(client: Client, host: Host): void {
+function askNextSentinel(client: Client, host: Host): void {
   const { own } = client;
   own.asked = own.toAsk.shift() ?? null;
   if (own.asked === null) {
-    lookLater(client, host);
+    scheduleScan(client, host);
     return;
   }
   own.sentinel = openLine(host, own.asked);
-  if (own.sentinel === null) askNext(client, host);
+  if (own.sentinel === null) askNextSentinel(client, host);
   else setTimer(client, host, TIMER.asking, own.options.connectTimeout);
 }
 
-function endAsking(client: Client, host: Host): void {
+function closeSentinel(client: Client, host: Host): void {
   stopTimer(client, TIMER.asking);
   closeLine(host, client.own.sentinel);
   client.own.sentinel = null;
 }
 
-function lookLater(client: Client, host: Host): void {
+function scheduleScan(client: Client, host: Host): void {
   setTimer(client, host, TIMER.scan, client.own.options.scanInterval);
 }
 
-function sentinelFailed(client: Client, host: Host): void {
-  endAsking(client, host);
-  askNext(client, host);
+function onSentinelFailed(client: Client, host: Host): void {
+  closeSentinel(client, host);
+  askNextSentinel(client, host);
 }
 
-function onNamed(client: Client, host: Host, reply: Reply): void {
+function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   const { own, spec } = client;
-  const line = own.sentinel!;
-  if (line.greetings > 0) {
-    if (--line.greetings > 0) return;
-    host.send(line.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
+  const link = own.sentinel!;
+  if (link.greetings > 0) {
+    if (--link.greetings > 0) return;
+    host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
     return;
   }
-  endAsking(client, host);
-  lookLater(client, host);
+  closeSentinel(client, host);
+  scheduleScan(client, host);
   const [address, port] = textsOf(reply);
   if (port !== undefined) changeMaster(client, host, { host: address!, port: Number(port) });
 }
 
-/** A command that waits for an answer from the old one goes on waiting. */
+/**
+ * Switches to the reported master. A command that is waiting for a reply from the old master keeps waiting.
+ */
 function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
   if (own.masterAt !== null) {
@@ -182,11 +188,14 @@ function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
 function connect(client: Client, host: Host): void {
   const { own } = client;
   own.master = openLine(host, own.masterAt!);
-  if (own.master === null) connectFailed(client, host, 'UNREACHABLE');
+  if (own.master === null) onConnectFailed(client, host, 'UNREACHABLE');
   else setTimer(client, host, TIMER.connecting, own.options.connectTimeout);
 }
 
-/** A command that waits for this connection waits for its next attempt instead. */
+/**
+ * Closes the connection to the master. A command that was waiting for this connection waits for its next
+ * attempt instead.
+ */
 function dropMaster(client: Client, host: Host): void {
   const { own } = client;
   if (own.step === 'connection') own.step = 'pause';
@@ -197,11 +206,11 @@ function dropMaster(client: Client, host: Host): void {
   own.sent = [];
 }
 
-function connectFailed(client: Client, host: Host, why: OwnRefusal): void {
+function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
   const { own } = client;
   const isLast = own.step === 'connection' && own.attempt >= own.retryAttempts;
   dropMaster(client, host);
-  if (client.isWriting && isLast) fail(client, host, why);
+  if (client.isWriting && isLast) fail(client, host, reason);
 }
 
 // --- Writes -----------------------------------------------------------------------------------------------------
@@ -231,8 +240,11 @@ function send(client: Client, host: Host): void {
   setTimer(client, host, TIMER.command, own.options.timeout);
 }
 
-/** After a connection that was not there in time the next attempt follows at once; after an answer that was not, later. */
-function commandDue(client: Client, host: Host): void {
+/**
+ * Handles the command timer. If no connection was available in time, the retry is immediate; after a reply
+ * timeout, it follows a delay.
+ */
+function onCommandTimer(client: Client, host: Host): void {
   const { own } = client;
   if (own.step !== 'pause' && own.attempt >= own.retryAttempts) {
     fail(client, host, 'TIMEOUT');
@@ -249,15 +261,23 @@ function pause(client: Client, host: Host): void {
   setTimer(client, host, TIMER.command, retryDelayUs(client));
 }
 
-function fail(client: Client, host: Host, why: OwnRefusal | string): void {
+function fail(client: Client, host: Host, reason: OwnRefusal | string): void {
   stopTimer(client, TIMER.command);
-  reject(client, host, why);
+  reject(client, host, reason);
 }
 
-/** After these a command is sent again. */
-const RETRIED_AFTER = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN', 'NOREPLICAS', 'BUSY'];
+/** Error replies after which a command is retried. */
+const RETRYABLE_ERRORS = [
+  'LOADING',
+  'READONLY',
+  'MASTERDOWN',
+  'CLUSTERDOWN',
+  'TRYAGAIN',
+  'NOREPLICAS',
+  'BUSY',
+];
 
-function onAnswer(client: Client, host: Host, reply: Reply): void {
+function onCommandReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
   const sequence = own.sent.shift()!;
   if (!client.isWriting || sequence !== client.sequence || own.step !== 'reply') return;
@@ -266,31 +286,31 @@ function onAnswer(client: Client, host: Host, reply: Reply): void {
     acknowledge(client, host);
     return;
   }
-  const why = errorKind(reply.text);
-  if (RETRIED_AFTER.includes(why) && own.attempt < own.retryAttempts) pause(client, host);
-  else fail(client, host, why);
+  const reason = errorKind(reply.text);
+  if (RETRYABLE_ERRORS.includes(reason) && own.attempt < own.retryAttempts) pause(client, host);
+  else fail(client, host, reason);
 }
 
 function onMasterReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const line = own.master!;
-  if (line.greetings === 0) {
-    onAnswer(client, host, reply);
+  const link = own.master!;
+  if (link.greetings === 0) {
+    onCommandReply(client, host, reply);
     return;
   }
-  if (--line.greetings > 0) return;
+  if (--link.greetings > 0) return;
   stopTimer(client, TIMER.connecting);
   own.isReady = true;
-  client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
+  client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
   if (client.isWriting && own.step === 'connection') send(client, host);
 }
 
-// --- What it hears ----------------------------------------------------------------------------------------------
+// --- Event handlers ---------------------------------------------------------------------------------------------
 
-export const redisson: Library<Redisson> = {
+export const redisson: Library<RedissonState> = {
   versions: { '3.47': OPTIONS_3_47, '4.7': OPTIONS },
-  create,
-  start: look,
+  create: createState,
+  start: scan,
 
   write(client, host) {
     client.own.attempt = 0;
@@ -307,18 +327,23 @@ export const redisson: Library<Redisson> = {
     }
   },
 
-  /** A command that has been sent goes on waiting for its answer. */
-  lost(client, host, connection, why) {
+  /** A command that was already sent keeps waiting for its reply until it times out. */
+  lost(client, host, connection, reason) {
     const { own } = client;
-    if (own.master?.connection === connection) connectFailed(client, host, why);
-    else if (own.sentinel?.connection === connection) sentinelFailed(client, host);
+    if (own.master?.connection === connection) onConnectFailed(client, host, reason);
+    else if (own.sentinel?.connection === connection) onSentinelFailed(client, host);
   },
 
   receive(client, host, connection, message) {
     const { own } = client;
     if (own.master?.connection === connection) onMasterReply(client, host, message as Reply);
-    else if (own.sentinel?.connection === connection) onNamed(client, host, message as Reply);
+    else if (own.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
   },
 
-  timers: [look, sentinelFailed, (client, host) => connectFailed(client, host, 'TIMEOUT'), commandDue],
+  timers: [
+    scan,
+    onSentinelFailed,
+    (client, host) => onConnectFailed(client, host, 'TIMEOUT'),
+    onCommandTimer,
+  ],
 };

@@ -1,4 +1,4 @@
-/** What Sentinel says of masters, replicas and sentinels, as client libraries read it. */
+/** Parses Sentinel's descriptions of masters, replicas and Sentinels for the client library models. */
 import type { Reply } from '../../commands.ts';
 import { wordBehind } from '../../replyMap.ts';
 import type { Endpoint } from './application.ts';
@@ -10,7 +10,7 @@ export interface Told {
   readonly otherSentinels: number;
 }
 
-/** One instance, from a list of names and values; null: an error, or nothing. */
+/** Parses one instance from a list of field names and values. Null for an error or an empty reply. */
 export function toldOf(reply: Reply): Told | null {
   const name = wordBehind(reply, 'name');
   if (name === '') return null;
@@ -22,19 +22,19 @@ export function toldOf(reply: Reply): Told | null {
   };
 }
 
-/** Each of a list of instances. */
+/** Parses a list of instances. */
 export function allTold(reply: Reply): Told[] {
   if (reply.kind !== 'array') return [];
-  return (reply.items ?? []).map(toldOf).filter((told) => told !== null);
+  return (reply.items ?? []).map(toldOf).filter((instance) => instance !== null);
 }
 
 export function hasFlag({ flags }: Told, unwanted: readonly string[]): boolean {
   return unwanted.some((flag) => flags.includes(flag));
 }
 
-/** Where those are that have none of these flags. */
+/** Returns the addresses of the listed instances that have none of the `unwanted` flags. */
 export function endpointsOf(reply: Reply, unwanted: readonly string[]): Endpoint[] {
   return allTold(reply)
-    .filter((told) => !hasFlag(told, unwanted))
+    .filter((instance) => !hasFlag(instance, unwanted))
     .map(({ endpoint }) => endpoint);
 }

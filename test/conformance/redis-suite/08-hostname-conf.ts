@@ -1,10 +1,10 @@
-/** Promises of Redis's 08-hostname-conf.tcl. */
+/** Checks ported from Redis's 08-hostname-conf.tcl. */
 import { expect } from 'vitest';
 import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { addressKnown, allAnswer, answers, field, type Unit } from './unit.ts';
 
-/** The addresses of the master and, per sentinel, of the replicas, all in one form. */
-function announced(run: RunDocument, atS: number): string[] {
+/** Returns the master's address and the replica addresses that each Sentinel reports, in one list. */
+function reportedAddresses(run: RunDocument, atS: number): string[] {
   const replicas = answers(run, atS, 'SENTINEL REPLICAS mymaster').flatMap(({ reply }) =>
     (reply as RespJson[]).map((replica) => field(replica, 'ip') ?? ''),
   );
@@ -15,13 +15,15 @@ function announced(run: RunDocument, atS: number): string[] {
 export const hostnameConf: Unit = {
   name: '08-hostname-conf',
   promises: {
-    'announce-hostnames yes: master and replicas are reported by their host names (S-HOST-7)': (run) => {
-      expect([...new Set(announced(run, -1))].sort()).toEqual(['r1', 'r2', 'r3', 'r4', 'r5']);
+    'with announce-hostnames yes, master and replicas are reported by hostname (S-HOST-7)': (run) => {
+      expect([...new Set(reportedAddresses(run, -1))].sort()).toEqual(['r1', 'r2', 'r3', 'r4', 'r5']);
     },
 
-    'announce-hostnames no, set at run time: they are reported by their addresses (S-HOST-7)': (run) => {
+    'with announce-hostnames no set at run time, master and replicas are reported by address (S-HOST-7)': (
+      run,
+    ) => {
       allAnswer(run, 0, 'SENTINEL CONFIG SET announce-hostnames no', 'OK');
-      const addresses = new Set(announced(run, 1));
+      const addresses = new Set(reportedAddresses(run, 1));
       expect(addresses.size).toBe(5);
       for (const address of addresses) expect(address).toMatch(/^\d+\.\d+\.\d+\.\d+$/);
     },

@@ -1,11 +1,11 @@
-/** Promises of Redis's 10-replica-priority.tcl. */
+/** Checks ported from Redis's 10-replica-priority.tcl. */
 import { expect } from 'vitest';
 import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { answer, answers, type Unit } from './unit.ts';
 
 const SET = 'CONFIG SET replica-announced';
 
-function everySentinelLists(run: RunDocument, atS: number, count: number): void {
+function expectReplicaCount(run: RunDocument, atS: number, count: number): void {
   const lists = answers(run, atS, 'SENTINEL REPLICAS mymaster');
   expect(lists.map(({ reply }) => (reply as RespJson[]).length)).toEqual(Array(5).fill(count));
 }
@@ -13,17 +13,18 @@ function everySentinelLists(run: RunDocument, atS: number, count: number): void 
 export const replicaPriority: Unit = {
   name: '10-replica-priority',
   promises: {
-    'replica-announced takes yes and no, nothing else': (run) => {
+    'replica-announced accepts only yes and no': (run) => {
       for (const value of ['yes', 'no']) expect(answer(run, -2, 'r2', `${SET} ${value}`)).toBe('OK');
       for (const value of ['321', 'a3b2c1']) {
         expect(answer(run, -2, 'r2', `${SET} ${value}`)).toMatch(/^ERR CONFIG SET failed/);
       }
     },
 
-    'every sentinel lists the four replicas': (run) => everySentinelLists(run, 0, 4),
+    'every Sentinel lists the four replicas': (run) => expectReplicaCount(run, 0, 4),
 
-    'two are no longer announced: every sentinel lists the other two': (run) => everySentinelLists(run, 4, 2),
+    'with two replicas unannounced, every Sentinel lists the other two': (run) =>
+      expectReplicaCount(run, 4, 2),
 
-    'announced again, all four are listed': (run) => everySentinelLists(run, 8, 4),
+    'all four replicas are listed once they are announced again': (run) => expectReplicaCount(run, 8, 4),
   },
 };

@@ -1,4 +1,4 @@
-/** Promises of Redis's 13-info-command.tcl. */
+/** Checks ported from Redis's 13-info-command.tcl. */
 import { expect } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { answer, type Unit } from './unit.ts';
@@ -13,34 +13,35 @@ const EVERYTHING: Content = {
   lacks: ['used_memory', 'rdb_last_bgsave', 'master_repl_offset', 'cluster_enabled'],
 };
 
-function saysOf(run: RunDocument, atS: number, words: string, { has, lacks }: Content): void {
-  const text = answer(run, atS, 's1', words);
-  for (const part of has) expect(text, words).toContain(part);
-  for (const part of lacks) expect(text, words).not.toContain(part);
+function expectInfo(run: RunDocument, atS: number, command: string, { has, lacks }: Content): void {
+  const text = answer(run, atS, 's1', command);
+  for (const part of has) expect(text, command).toContain(part);
+  for (const part of lacks) expect(text, command).not.toContain(part);
 }
 
 export const infoCommand: Unit = {
   name: '13-info-command',
   promises: {
-    'no section, all, default and everything: what a sentinel has, and nothing of a server (S-CMD-INFO)': (
-      run,
-    ) => {
-      for (const words of ['INFO', 'INFO all', 'INFO default', 'INFO everything']) {
-        saysOf(run, 0, words, EVERYTHING);
+    'INFO with no section, all, default or everything returns only Sentinel sections (S-CMD-INFO)': (run) => {
+      for (const command of ['INFO', 'INFO all', 'INFO default', 'INFO everything']) {
+        expectInfo(run, 0, command, EVERYTHING);
       }
     },
 
-    'one section (S-CMD-INFO)': (run) => {
-      saysOf(run, 1, 'INFO cpu', { has: ['used_cpu_user'], lacks: ['sentinel_tilt', 'redis_version'] });
-      saysOf(run, 1, 'INFO sentinel', { has: ['sentinel_tilt'], lacks: ['used_cpu_user', 'redis_version'] });
+    'INFO with one section returns only that section (S-CMD-INFO)': (run) => {
+      expectInfo(run, 1, 'INFO cpu', { has: ['used_cpu_user'], lacks: ['sentinel_tilt', 'redis_version'] });
+      expectInfo(run, 1, 'INFO sentinel', {
+        has: ['sentinel_tilt'],
+        lacks: ['used_cpu_user', 'redis_version'],
+      });
     },
 
-    'several sections, those that a sentinel lacks left out (S-CMD-INFO)': (run) => {
-      saysOf(run, 2, 'INFO server sentinel replication', {
+    'INFO with several sections omits those that a Sentinel lacks (S-CMD-INFO)': (run) => {
+      expectInfo(run, 2, 'INFO server sentinel replication', {
         has: ['redis_version', 'sentinel_tilt'],
         lacks: ['used_memory', 'used_cpu_user', 'master_repl_offset'],
       });
-      saysOf(run, 2, 'INFO cpu all', EVERYTHING);
+      expectInfo(run, 2, 'INFO cpu all', EVERYTHING);
     },
   },
 };

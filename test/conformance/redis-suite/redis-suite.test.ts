@@ -1,4 +1,7 @@
-/** Redis's own Sentinel tests (7.0.15, tests/sentinel/tests), retold: one scenario and one list of promises for each of theirs. */
+/**
+ * Runs a port of Redis's own Sentinel tests (7.0.15, tests/sentinel/tests). Each original file has one
+ * scenario and one list of checks.
+ */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
@@ -39,7 +42,7 @@ const UNITS: readonly Unit[] = [
   infoCommand,
 ];
 
-function playAll(path: string): readonly RunDocument[] {
+function simulateAll(path: string): readonly RunDocument[] {
   const prepared = prepare(path);
   return Array.from({ length: SEEDS }, (_, index) => simulate(prepared, index + 1).document);
 }
@@ -57,10 +60,10 @@ function checkAll(path: string, runs: readonly RunDocument[], check: (run: RunDo
 
 describe.each(UNITS)('$name', ({ name, promises }) => {
   const path = `${FOLDER}/${name}.yaml`;
-  let played: readonly RunDocument[] | null = null;
-  const runs = () => (played ??= playAll(path));
+  let cachedRuns: readonly RunDocument[] | null = null;
+  const runs = () => (cachedRuns ??= simulateAll(path));
 
-  test('the expectations of its scenario hold', () => {
+  test('the scenario meets its expectations', () => {
     checkAll(path, runs(), ({ expectations }) => {
       expect(expectations.length).toBeGreaterThan(0);
       expect(expectations.filter(({ held }) => !held)).toEqual([]);
@@ -70,7 +73,7 @@ describe.each(UNITS)('$name', ({ name, promises }) => {
   test.each(Object.entries(promises))('%s', (_, check) => checkAll(path, runs(), check));
 });
 
-test('every scenario of the folder is played', () => {
+test('every scenario file in the folder has a list of checks', () => {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.yaml'));
   expect(UNITS.map(({ name }) => `${name}.yaml`)).toEqual(files.sort());
 });

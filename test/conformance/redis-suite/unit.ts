@@ -1,8 +1,14 @@
-/** What the files of this folder share: a unit of Redis's Sentinel suite, and what its timeline was answered. */
+/**
+ * Shared by the ported Redis tests: the type of a test unit, and helpers that read and assert the replies to
+ * timeline commands.
+ */
 import { expect } from 'vitest';
 import type { RespJson, RunDocument, RunEvent } from '../../../src/domain/document/runDocument.ts';
 
-/** Promises by title; each throws when a run breaks it. The scenario is the YAML file of the same name. */
+/**
+ * One ported test file. Its checks are keyed by title and throw on failure; its scenario is the YAML file of
+ * the same name.
+ */
 export interface Unit {
   readonly name: string;
   readonly promises: Readonly<Record<string, (run: RunDocument) => void>>;
@@ -16,39 +22,39 @@ export interface Answer {
 const ADDRESS = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
 const MASTER = 'SENTINEL MASTER mymaster';
 
-/** What every node that was asked this at this second answered; a dead one answered null. */
-export function answers(run: RunDocument, atS: number, words: string): Answer[] {
-  const asked = run.actions.filter(({ t, args }) => t === atS * 1000 && args.slice(1).join(' ') === words);
-  expect(asked, `nobody was asked ${words} at ${atS} s`).not.toEqual([]);
+/** Returns the reply of every node that was sent `command` at second `atS`. A dead node's reply is null. */
+export function answers(run: RunDocument, atS: number, command: string): Answer[] {
+  const asked = run.actions.filter(({ t, args }) => t === atS * 1000 && args.slice(1).join(' ') === command);
+  expect(asked, `nobody was asked ${command} at ${atS} s`).not.toEqual([]);
   return asked.map(({ args, reply }) => ({ node: String(args[0]), reply: reply ?? null }));
 }
 
-export function answer(run: RunDocument, atS: number, node: string, words: string): RespJson {
-  const found = answers(run, atS, words).find((each) => each.node === node);
-  expect(found, `${node} was not asked ${words} at ${atS} s`).toBeDefined();
+export function answer(run: RunDocument, atS: number, node: string, command: string): RespJson {
+  const found = answers(run, atS, command).find((each) => each.node === node);
+  expect(found, `${node} was not asked ${command} at ${atS} s`).toBeDefined();
   return found!.reply;
 }
 
-/** Every node that was asked gave this reply. */
-export function allAnswer(run: RunDocument, atS: number, words: string, reply: RespJson): void {
-  for (const each of answers(run, atS, words)) expect(each).toEqual({ node: each.node, reply });
+/** Asserts that every node that was sent `command` gave this reply. */
+export function allAnswer(run: RunDocument, atS: number, command: string, reply: RespJson): void {
+  for (const each of answers(run, atS, command)) expect(each).toEqual({ node: each.node, reply });
 }
 
-/** The address of the master on which all sentinels that were asked agree. */
+/** Asserts that all queried Sentinels report the same master address, and returns it. */
 export function addressKnown(run: RunDocument, atS: number): string {
   const known = answers(run, atS, ADDRESS).map(({ reply }) => String((reply as RespJson[])[0]));
   expect(new Set(known).size, `masters known at ${atS} s: ${known.join(' ')}`).toBe(1);
   return known[0]!;
 }
 
-/** The value of a field of a flat map; undefined when it has no such field. */
+/** Returns a field's value from a flat list of names and values. Undefined if the field is missing. */
 export function field(map: RespJson, name: string): string | undefined {
-  const words = map as readonly RespJson[];
-  const at = words.findIndex((word, index) => index % 2 === 0 && word === name);
-  return at < 0 ? undefined : String(words[at + 1]);
+  const items = map as readonly RespJson[];
+  const at = items.findIndex((word, index) => index % 2 === 0 && word === name);
+  return at < 0 ? undefined : String(items[at + 1]);
 }
 
-/** A field of SENTINEL MASTER, for every sentinel that was asked. */
+/** Returns a field of SENTINEL MASTER from every queried Sentinel. */
 export function masterFields(run: RunDocument, atS: number, name: string): (string | undefined)[] {
   return answers(run, atS, MASTER).map(({ reply }) => field(reply, name));
 }
@@ -64,26 +70,29 @@ function infoLine(text: RespJson, name: string): string | undefined {
   return line?.slice(name.length + 1);
 }
 
-/** The node that most sentinels name as master calls itself one; gives its name. */
+/** Asserts that the node that most Sentinels report as master has the master role, and returns its name. */
 export function namedMasterIsOne(run: RunDocument, atS: number): string {
   const { node, reply } = answers(run, atS, 'ROLE')[0]!;
   expect((reply as RespJson[])[0], `role of ${node}`).toBe('master');
   return node;
 }
 
-/** Of the data nodes, so many of them alive, one is a master, and all others follow this address with their link up. */
+/**
+ * Asserts that `alive` servers are running, exactly one is a master, and all others replicate from `address`
+ * with their link up.
+ */
 export function allFollow(run: RunDocument, atS: number, address: string, alive = 5): void {
   const up = answers(run, atS, 'INFO replication').filter(({ reply }) => reply !== null);
   expect(up, `data nodes alive at ${atS} s`).toHaveLength(alive);
   const others = up.filter(({ reply }) => infoLine(reply, 'role') !== 'master');
   expect(up.length - others.length, `masters at ${atS} s`).toBe(1);
   for (const { node, reply } of others) {
-    const follows = [infoLine(reply, 'master_host'), infoLine(reply, 'master_link_status')];
-    expect([node, ...follows]).toEqual([node, address, 'up']);
+    const replication = [infoLine(reply, 'master_host'), infoLine(reply, 'master_link_status')];
+    expect([node, ...replication]).toEqual([node, address, 'up']);
   }
 }
 
-/** Events of this name in a span of seconds. */
+/** Returns the events with this name from second `fromS` up to, but excluding, `toS`. */
 export function eventsIn(run: RunDocument, event: string, fromS: number, toS: number): RunEvent[] {
   return run.events.filter((each) => each.event === event && each.t >= fromS * 1000 && each.t < toS * 1000);
 }

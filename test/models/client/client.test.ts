@@ -1,24 +1,24 @@
-/** Clients, on 1 master, 2 replicas and 3 sentinels. */
+/** The generic client on a cluster of 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import { APP, final, play, told } from '../../support/play.ts';
 
-const FENCED = ['min-replicas-to-write 1'];
+const MIN_REPLICAS = ['min-replicas-to-write 1'];
 
 describe('a discovering client', () => {
-  test('finds the new master through the leader, before the first sentinel that it asks has switched (R-CLI-1)', () => {
+  test('can find the new master through the leader before any Sentinel has switched (R-CLI-1)', () => {
     const early = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].filter((seed) => {
       const run = play({ timeline: [{ at: '0s', kill: 'r1' }], seed, durationS: 10 });
-      const back = run.clients[0]!.gaps[0]![1];
+      const recoveredAt = run.clients[0]!.gaps[0]![1];
       const promoted = run.failovers[0]!.promotedAt!;
       const firstSwitch = Math.min(...told(run, '+switch-master').map(({ t }) => t));
-      expect(back).toBeGreaterThan(promoted);
-      expect(back).toBeLessThan(firstSwitch + 60);
-      return back < firstSwitch;
+      expect(recoveredAt).toBeGreaterThan(promoted);
+      expect(recoveredAt).toBeLessThan(firstSwitch + 60);
+      return recoveredAt < firstSwitch;
     });
     expect(early.length).toBeGreaterThan(3);
   });
 
-  test('waits 1 s for a reply and 500 ms for each sentinel’s answer to lead to a master', () => {
+  test('waits 1 s for a reply, then 500 ms per Sentinel for a usable master', () => {
     const run = play({ timeline: [{ at: '0s', pause: 'r1' }], durationS: 5 });
     const { refusedAt } = run.clients[0]!;
     expect(refusedAt.TIMEOUT![0]).toBeGreaterThan(1000);
@@ -27,9 +27,9 @@ describe('a discovering client', () => {
     expect(refusedAt.NOMASTER![0] - refusedAt.TIMEOUT![0]).toBeLessThan(1530);
   });
 
-  test('keeps its connection after -NOREPLICAS, so it stays with an old master until Sentinel closes it (R-CLI-3)', () => {
+  test('keeps its connection after -NOREPLICAS and stays on the old master until Sentinel closes it (R-CLI-3)', () => {
     const run = play({
-      redis: FENCED,
+      redis: MIN_REPLICAS,
       timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }],
     });
     const [app] = run.clients;
@@ -39,9 +39,9 @@ describe('a discovering client', () => {
     expect(app!.gaps.at(-1)![1] - demoted).toBeLessThan(100);
   });
 
-  test('asked to discover before every write, it leaves the old master at once', () => {
+  test('leaves the old master immediately with rediscover: always', () => {
     const run = play({
-      redis: FENCED,
+      redis: MIN_REPLICAS,
       clients: [{ ...APP, rediscover: 'always' }],
       timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }],
     });
@@ -49,7 +49,7 @@ describe('a discovering client', () => {
     expect(run.clients[0]!.lost!.count).toBeLessThan(60);
   });
 
-  test('leaves a master that was demoted by hand at its first -READONLY, and believes no address without ROLE (R-CLI-1)', () => {
+  test('leaves a manually demoted master at the first -READONLY and verifies each address with ROLE (R-CLI-1)', () => {
     const run = play({
       timeline: [{ at: '0s', command: ['r1', 'REPLICAOF', 'r2', '6379'] }],
       durationS: 10,
@@ -59,15 +59,15 @@ describe('a discovering client', () => {
     expect(refused.NOMASTER).toBeGreaterThan(100);
   });
 
-  test('that listens for +switch-master drops its connection then (R-CLI-2)', () => {
+  test('drops its connection on +switch-master when subscribed (R-CLI-2)', () => {
     const plan = { timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }] };
-    const deaf = play(plan);
-    const listening = play({ ...plan, clients: [{ ...APP, subscribe: true }] });
-    expect(deaf.clients[0]!.lost!.count).toBeGreaterThan(300);
-    expect(listening.clients[0]!.lost!.count).toBeLessThan(100);
+    const unsubscribed = play(plan);
+    const subscribed = play({ ...plan, clients: [{ ...APP, subscribe: true }] });
+    expect(unsubscribed.clients[0]!.lost!.count).toBeGreaterThan(300);
+    expect(subscribed.clients[0]!.lost!.count).toBeLessThan(100);
   });
 
-  test('that listens does so again when sentinels were restarted (R-CLI-2)', () => {
+  test('resubscribes after the Sentinels restart (R-CLI-2)', () => {
     const run = play({
       clients: [{ ...APP, subscribe: true }],
       timeline: [
@@ -80,7 +80,7 @@ describe('a discovering client', () => {
     expect(run.clients[0]!.lost!.count).toBeLessThan(100);
   });
 
-  test('that knows one sentinel alone finds no master while that one is down', () => {
+  test('finds no master while its only Sentinel is down', () => {
     const run = play({
       clients: [{ ...APP, discover: ['s3'] }],
       timeline: [
@@ -96,7 +96,7 @@ describe('a discovering client', () => {
 });
 
 describe('a client with a fixed address', () => {
-  test('is refused while its node is down, writes to it when it is back, and then gets -READONLY for ever (R-CLI-4)', () => {
+  test('is refused while its node is down, writes again after the restart, then gets -READONLY permanently (R-CLI-4)', () => {
     const run = play({
       clients: [APP, { name: 'fixed', connect: 'r1', write: '20ms' }],
       timeline: [
@@ -112,7 +112,7 @@ describe('a client with a fixed address', () => {
     expect(final(run, 'r1')).toMatchObject({ role: 'replica' });
   });
 
-  test('its writes are followed by name: each is on the final master, or counted as lost (R-ACKW-2)', () => {
+  test('has each acknowledged write either on the final master or counted as lost (R-ACKW-2)', () => {
     const run = play({
       clients: [{ name: 'fixed', connect: 'r1', write: '20ms' }],
       timeline: [

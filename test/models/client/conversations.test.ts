@@ -1,4 +1,7 @@
-/** What a client says and to whom, among scripted sentinels `p1` to `p3` and scripted nodes `n1`, `n2`… */
+/**
+ * The requests that the generic client sends to scripted Sentinels (`p1` to `p3`) and scripted servers (`n1`
+ * to `n3`).
+ */
 import { describe, expect, test } from 'vitest';
 import type { ClientSpec, ClientState } from '../../../models/client/state.ts';
 import type { Reply, Request } from '../../../models/commands.ts';
@@ -13,7 +16,7 @@ const MASTER: Reply = list(bulk('master'), { kind: 'integer', value: 0 });
 const REPLICA: Reply = list(bulk('slave'), bulk(addressOf('n1')));
 const ERROR: Reply = { kind: 'error', text: 'ERR No such master with that name' };
 
-interface Cast {
+interface Setup {
   readonly spec?: Partial<ClientSpec>;
   readonly sentinels?: Readonly<Record<string, Answers>>;
   readonly nodes?: Readonly<Record<string, Answers>>;
@@ -21,11 +24,11 @@ interface Cast {
   readonly seed?: number;
 }
 
-/** The client `c2` among everybody; sentinels name n1 unless they are told otherwise. */
-function stageOf({ spec = {}, sentinels = {}, nodes = {}, down = [], seed }: Cast = {}): Lab {
-  const named = { SENTINEL: masterAt('n1') };
+/** Starts the scripted nodes and the client `c2`. By default, all Sentinels report `n1` as master. */
+function startClient({ spec = {}, sentinels = {}, nodes = {}, down = [], seed }: Setup = {}): Lab {
+  const defaultReplies = { SENTINEL: masterAt('n1') };
   const actors: Record<string, Answers> = {};
-  for (const name of ['p1', 'p2', 'p3']) actors[name] = { ...named, ...sentinels[name] };
+  for (const name of ['p1', 'p2', 'p3']) actors[name] = { ...defaultReplies, ...sentinels[name] };
   for (const name of ['n1', 'n2', 'n3'])
     actors[name] = { ROLE: name === 'n1' ? MASTER : REPLICA, ...nodes[name] };
   const lab = new Lab({
@@ -47,9 +50,9 @@ const requests = (lab: Lab, node: string) =>
   lab.isRunning(node) ? lab.actor(node).heard.map(({ message }) => message as Request) : [];
 const kinds = (lab: Lab, node: string) => requests(lab, node).map(({ kind }) => kind);
 
-describe('1 client that discovers the master', () => {
-  test('asks one sentinel, checks ROLE, then writes one key after the other over the same connection', () => {
-    const lab = stageOf().run(95);
+describe('a client that discovers the master', () => {
+  test('asks one Sentinel, checks ROLE, then sends all writes over the same connection', () => {
+    const lab = startClient().run(95);
     expect(requests(lab, 'p1')).toEqual([
       { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', 'mymaster'] },
     ]);
@@ -64,12 +67,12 @@ describe('1 client that discovers the master', () => {
 
   test.each<[string, Answers]>([
     ['does not know the master', { SENTINEL: ERROR }],
-    ['names none', { SENTINEL: { kind: 'array', items: null } }],
-    ['names a host that nobody knows', { SENTINEL: list(bulk('ghost'), bulk('6379')) }],
-    ['names a replica', { SENTINEL: masterAt('n2') }],
-    ['names a node that refuses', { SENTINEL: masterAt('n3') }],
-  ])('asks the next sentinel when one %s, and keeps to it no longer than needed (R-CLI-1)', (_, answers) => {
-    const lab = stageOf({ sentinels: { p1: answers }, down: ['n3'] }).run(50);
+    ['reports no master', { SENTINEL: { kind: 'array', items: null } }],
+    ['reports an unresolvable hostname', { SENTINEL: list(bulk('ghost'), bulk('6379')) }],
+    ['reports a replica', { SENTINEL: masterAt('n2') }],
+    ['reports a node that refuses connections', { SENTINEL: masterAt('n3') }],
+  ])('asks the next Sentinel when the first %s (R-CLI-1)', (_, answers) => {
+    const lab = startClient({ sentinels: { p1: answers }, down: ['n3'] }).run(50);
     expect(kinds(lab, 'p1')).toEqual(['SENTINEL']);
     expect(kinds(lab, 'p2')).toEqual(['SENTINEL']);
     expect(kinds(lab, 'p3')).toEqual([]);
@@ -77,32 +80,32 @@ describe('1 client that discovers the master', () => {
     expect(refused(lab)).toEqual({});
   });
 
-  test('asks the next sentinel when one is silent for 500 ms, or its node is (R-CLI-1)', () => {
-    for (const cast of [
+  test('asks the next Sentinel when a Sentinel or its reported master is silent for 500 ms (R-CLI-1)', () => {
+    for (const setup of [
       { sentinels: { p1: { '*': null } } },
       { sentinels: { p1: { SENTINEL: masterAt('n3') } }, nodes: { n3: { '*': null } } },
     ]) {
-      const lab = stageOf(cast).run(499);
+      const lab = startClient(setup).run(499);
       expect(kinds(lab, 'p2')).toEqual([]);
       expect(kinds(lab.run(8), 'p2')).toEqual(['SENTINEL']);
     }
   });
 
-  test('asks the next sentinel at once when one is down or its name is unknown (R-CLI-1)', () => {
+  test('asks the next Sentinel immediately when one is down or its hostname does not resolve (R-CLI-1)', () => {
     const sentinels = ['ghost', addressOf('p2'), addressOf('p3')].map((host) => ({
       host,
       port: 26_379,
       user: null,
       password: null,
     }));
-    const lab = stageOf({ spec: { sentinels }, down: ['p2'] }).run(10);
+    const lab = startClient({ spec: { sentinels }, down: ['p2'] }).run(10);
     expect(kinds(lab, 'p3')).toEqual(['SENTINEL']);
     expect(client(lab).ackedSequences.length).toBeGreaterThan(0);
   });
 
-  test('finds none when all of them fail, and tries again with its next write, over the same connections', () => {
-    const silent = { SENTINEL: ERROR };
-    const lab = stageOf({ sentinels: { p1: silent, p2: silent, p3: silent } }).run(100);
+  test('reports NOMASTER when all Sentinels fail, and retries on the next write over the same connections', () => {
+    const failing = { SENTINEL: ERROR };
+    const lab = startClient({ sentinels: { p1: failing, p2: failing, p3: failing } }).run(100);
     const { NOMASTER } = refused(lab);
     expect(NOMASTER).toBeGreaterThanOrEqual(5);
     for (const name of ['p1', 'p2', 'p3']) {
@@ -114,8 +117,8 @@ describe('1 client that discovers the master', () => {
     expect(client(lab).ackedSequences.length).toBeGreaterThanOrEqual(3);
   });
 
-  test('connects anew to a sentinel that hung up, after the next failure', () => {
-    const lab = stageOf().run(50);
+  test('reconnects to a Sentinel that closed its connection, at the next discovery', () => {
+    const lab = startClient().run(50);
     lab.hangUp('p1', lab.openAt('p1')[0]!).run(50);
     expect(kinds(lab, 'p1')).toHaveLength(1);
     lab.hangUp('n1', lab.openAt('n1')[0]!).run(50);
@@ -127,8 +130,8 @@ describe('1 client that discovers the master', () => {
   test.each([
     ['on-error', 1],
     ['always', 5],
-  ] as const)('rediscover %s: asks %i times for 5 writes', (rediscover, times) => {
-    const lab = stageOf({ spec: { rediscover } }).run(95);
+  ] as const)('with rediscover %s, queries the Sentinel %i times for 5 writes', (rediscover, times) => {
+    const lab = startClient({ spec: { rediscover } }).run(95);
     expect(client(lab).ackedSequences).toHaveLength(5);
     expect(kinds(lab, 'p1')).toHaveLength(times);
     expect(lab.openAt('n1').length).toBeLessThanOrEqual(1);
@@ -139,8 +142,8 @@ describe('1 client that discovers the master', () => {
     ['READONLY You can’t write', 2],
     ['NOREPLICAS Not enough good replicas to write.', 1],
     ['MISCONF', 1],
-  ])('after "%s" it has asked %i times (R-CLI-3)', (text, times) => {
-    const lab = stageOf().run(50);
+  ])('after "%s", has queried the Sentinel %i times (R-CLI-3)', (text, times) => {
+    const lab = startClient().run(50);
     lab.script('n1', { SET: { kind: 'error', text } }).run(25);
     lab.script('n1', { SET: { kind: 'status', text: 'OK' } }).run(60);
     expect(Object.keys(refused(lab))).toEqual([text.split(' ')[0]]);
@@ -148,7 +151,7 @@ describe('1 client that discovers the master', () => {
     expect(kinds(lab, 'p1').length).toBeLessThanOrEqual(times === 1 ? 1 : 3);
   });
 
-  test('authenticates at a sentinel and at the node, and takes no reply to AUTH for another', () => {
+  test('authenticates at the Sentinel and the server, and skips the AUTH replies', () => {
     const sentinels = ['p1', 'p2'].map((name) => ({
       host: addressOf(name),
       port: 26_379,
@@ -156,7 +159,7 @@ describe('1 client that discovers the master', () => {
       password: 'sp',
     }));
     const spec = { sentinels, user: 'app', password: 'pw', rediscover: 'always' } as const;
-    const lab = stageOf({ spec }).run(55);
+    const lab = startClient({ spec }).run(55);
     expect(requests(lab, 'p1')[0]).toEqual({ kind: 'AUTH', user: null, password: 'sp' });
     expect(
       kinds(lab, 'p1')
@@ -172,12 +175,12 @@ describe('1 client that discovers the master', () => {
     expect(client(lab)).toMatchObject({ ackedSequences: [0, 1, 2], refused: {} });
   });
 
-  test('waits for a reply as long as it was told to, for ever if it was not', () => {
+  test('waits for a reply until its timeout, or forever without one', () => {
     for (const [timeoutUs, count] of [
       [300_000, 1],
       [null, undefined],
     ] as const) {
-      const lab = stageOf({ spec: { timeoutUs }, nodes: { n1: { SET: null } } }).run(299);
+      const lab = startClient({ spec: { timeoutUs }, nodes: { n1: { SET: null } } }).run(299);
       expect(refused(lab)).toEqual({});
       lab.run(8);
       expect(refused(lab).TIMEOUT).toBe(count);
@@ -185,15 +188,15 @@ describe('1 client that discovers the master', () => {
   });
 });
 
-describe('1 client that listens for +switch-master', () => {
-  test('drops its connection at the event, and subscribes anew a second after a lost subscription (R-CLI-2)', () => {
+describe('a client subscribed to +switch-master', () => {
+  test('drops its connection on the event, and resubscribes one second after losing a subscription (R-CLI-2)', () => {
     const sentinels = ['p1', 'p2'].map((name) => ({
       host: addressOf(name),
       port: 26_379,
       user: null,
       password: 'sp',
     }));
-    const lab = stageOf({ spec: { subscribe: true, sentinels, writeUs: 100_000 } }).run(50);
+    const lab = startClient({ spec: { subscribe: true, sentinels, writeUs: 100_000 } }).run(50);
     for (const name of ['p1', 'p2']) {
       expect(requests(lab, name).slice(0, 2)).toEqual([
         { kind: 'AUTH', user: null, password: 'sp' },
@@ -210,20 +213,20 @@ describe('1 client that listens for +switch-master', () => {
     expect(lab.actor('p1').subscribers).toHaveLength(1);
   });
 
-  test('leaves a write under way to its reply (R-CLI-2)', () => {
-    const lab = stageOf({ spec: { subscribe: true }, nodes: { n1: { SET: null } } }).run(50);
+  test('keeps the connection while a write is in flight (R-CLI-2)', () => {
+    const lab = startClient({ spec: { subscribe: true }, nodes: { n1: { SET: null } } }).run(50);
     lab.publish('p1', 'mymaster 10.0.2.1 6379 10.0.2.2 6379');
     expect(lab.openAt('n1')).toHaveLength(1);
   });
 
-  test('an unknown name is tried again every second, the others are subscribed at once', () => {
+  test('retries an unresolvable Sentinel every second and subscribes to the others immediately', () => {
     const sentinels = ['ghost', addressOf('p2')].map((host) => ({
       host,
       port: 26_379,
       user: null,
       password: null,
     }));
-    const lab = stageOf({ spec: { subscribe: true, sentinels } }).run(50);
+    const lab = startClient({ spec: { subscribe: true, sentinels } }).run(50);
     expect(lab.actor('p2').subscribers).toHaveLength(1);
     lab.setName('ghost', addressOf('p1')).run(1000);
     expect(lab.actor('p1').subscribers).toHaveLength(1);
@@ -231,16 +234,17 @@ describe('1 client that listens for +switch-master', () => {
   });
 });
 
-describe('1 client that reads', () => {
+describe('a client that reads', () => {
   const reads = { everyUs: 50_000, firstUs: 30_000 };
   const replica = (node: string, flags = 'slave') =>
     list(...['name', node, 'ip', addressOf(node), 'port', '6379', 'flags', flags].map(bulk));
   const DIRECT = { host: addressOf('n2'), port: 6379 };
 
-  test('of one node: the key last acknowledged, the first one before that', () => {
-    const lab = stageOf({ spec: { direct: DIRECT, reads, sentinels: [] }, nodes: { n2: { SET: null } } }).run(
-      45,
-    );
+  test('with a fixed node, reads the last acknowledged key, or the first key before any acknowledgement', () => {
+    const lab = startClient({
+      spec: { direct: DIRECT, reads, sentinels: [] },
+      nodes: { n2: { SET: null } },
+    }).run(45);
     const keys = () =>
       requests(lab, 'n2').flatMap((request) => (request.kind === 'GET' ? [request.key] : []));
     expect(keys()).toEqual(['c2:0']);
@@ -252,7 +256,7 @@ describe('1 client that reads', () => {
     expect(ackedSequences.at(-1)! - read).toBeLessThanOrEqual(3);
   });
 
-  test('asks for the replicas and the master, the next sentinel when one fails, and nobody more when all do', () => {
+  test('asks each Sentinel in turn for the replicas and the master, and reports NOREPLICA when all fail', () => {
     const sentinels = ['ghost', addressOf('p1'), addressOf('p2'), addressOf('p3')].map((host) => ({
       host,
       port: 26_379,
@@ -261,7 +265,7 @@ describe('1 client that reads', () => {
     }));
     const spec = { reads, sentinels, writeUs: null };
     const failing = { p1: { SENTINEL: ERROR }, p2: { '*': null }, p3: { SENTINEL: ERROR } };
-    const lab = stageOf({ spec, sentinels: failing }).run(520);
+    const lab = startClient({ spec, sentinels: failing }).run(520);
     expect(requests(lab, 'p1')).toEqual([
       { kind: 'AUTH', user: null, password: 'sp' },
       { kind: 'SENTINEL', words: ['REPLICAS', 'mymaster'] },
@@ -275,10 +279,17 @@ describe('1 client that reads', () => {
     for (const name of ['p1', 'p3']) expect(lab.openAt(name).length).toBeLessThanOrEqual(1);
   });
 
-  /** A client that only reads, and where its reads went within so many milliseconds; p1 knows these replicas. */
-  const readers = (replicas: readonly Reply[], cast: Cast = {}, ms = 100) => {
-    const p1 = { 'SENTINEL REPLICAS': list(...replicas), SENTINEL: masterAt('n1'), ...cast.sentinels?.p1 };
-    const lab = stageOf({ ...cast, spec: { reads, writeUs: null, ...cast.spec }, sentinels: { p1 } }).run(ms);
+  /**
+   * Runs a read-only client for `ms` milliseconds, with `p1` reporting these replicas. Returns the nodes that
+   * received a GET.
+   */
+  const runReader = (replicas: readonly Reply[], setup: Setup = {}, ms = 100) => {
+    const p1 = { 'SENTINEL REPLICAS': list(...replicas), SENTINEL: masterAt('n1'), ...setup.sentinels?.p1 };
+    const lab = startClient({
+      ...setup,
+      spec: { reads, writeUs: null, ...setup.spec },
+      sentinels: { p1 },
+    }).run(ms);
     return { lab, read: ['n1', 'n2', 'n3'].filter((name) => kinds(lab, name).includes('GET')) };
   };
 
@@ -288,48 +299,47 @@ describe('1 client that reads', () => {
     [['slave,disconnected', 'slave'], 'n3'],
     [['slave,disconnected', 'slave,o_down'], 'n1'],
     [[], 'n1'],
-  ])(
-    'replicas with the flags %j: it reads from %s, the master only where there is no other',
-    (flags, from) => {
-      const { lab, read } = readers(flags.map((each, index) => replica(`n${index + 2}`, each)));
-      expect(read).toEqual([from]);
-      expect(kinds(lab, 'p2')).toEqual([]);
-      expect(lab.openAt('p1')).toHaveLength(0);
-      expect(kinds(lab, from)).toEqual(['GET', 'GET']);
-    },
-  );
+  ])('with replica flags %j, reads from %s, using the master only as a last resort', (flags, from) => {
+    const { lab, read } = runReader(flags.map((each, index) => replica(`n${index + 2}`, each)));
+    expect(read).toEqual([from]);
+    expect(kinds(lab, 'p2')).toEqual([]);
+    expect(lab.openAt('p1')).toHaveLength(0);
+    expect(kinds(lab, from)).toEqual(['GET', 'GET']);
+  });
 
-  test('draws the first replica, tries the others after it, the master last', () => {
+  test('starts at a random replica, then tries the others, then the master', () => {
     const both = [replica('n2'), replica('n3')];
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
-    const first = new Set(seeds.map((seed) => readers(both, { seed }).read.join()));
+    const first = new Set(seeds.map((seed) => runReader(both, { seed }).read.join()));
     expect([...first].sort()).toEqual(['n2', 'n3']);
     for (const seed of seeds) {
-      expect(readers(both, { seed, down: ['n2'] }).read).toEqual(['n3']);
-      expect(readers(both, { seed, down: ['n3'] }).read).toEqual(['n2']);
-      expect(readers(both, { seed, down: ['n2', 'n3'] }).read).toEqual(['n1']);
+      expect(runReader(both, { seed, down: ['n2'] }).read).toEqual(['n3']);
+      expect(runReader(both, { seed, down: ['n3'] }).read).toEqual(['n2']);
+      expect(runReader(both, { seed, down: ['n2', 'n3'] }).read).toEqual(['n1']);
     }
-    const { lab } = readers(both, { down: ['n1', 'n2', 'n3'] });
+    const { lab } = runReader(both, { down: ['n1', 'n2', 'n3'] });
     expect(refused(lab)).toEqual({ NOREPLICA: 2 });
   });
 
-  test('passes over a replica whose name is unknown, and a master that nobody can name', () => {
-    const ghost = list(...['name', 'g', 'ip', 'ghost', 'port', '6379', 'flags', 'slave'].map(bulk));
-    expect(readers([ghost]).read).toEqual(['n1']);
-    const { lab } = readers([ghost], { sentinels: { p1: { SENTINEL: { kind: 'array', items: null } } } });
+  test('skips a replica with an unresolvable hostname, and fails if no master is reported either', () => {
+    const unresolvable = list(...['name', 'g', 'ip', 'ghost', 'port', '6379', 'flags', 'slave'].map(bulk));
+    expect(runReader([unresolvable]).read).toEqual(['n1']);
+    const { lab } = runReader([unresolvable], {
+      sentinels: { p1: { SENTINEL: { kind: 'array', items: null } } },
+    });
     expect(refused(lab)).toEqual({ NOREPLICA: 2 });
   });
 
-  test('gives a replica 500 ms to take its connection', () => {
-    const { lab } = readers([replica('n2'), replica('n3')], {}, 29);
+  test('waits 500 ms for a replica to accept the connection', () => {
+    const { lab } = runReader([replica('n2'), replica('n3')], {}, 29);
     lab.cut('c2', 'n2').cut('c2', 'n3').run(1000);
     expect(kinds(lab, 'n1')).toEqual([]);
     lab.run(15);
     expect(kinds(lab, 'n1')).toContain('GET');
   });
 
-  test('authenticates at the node that it reads from', () => {
-    const { lab } = readers([replica('n2')], { spec: { user: null, password: 'pw' } });
+  test('authenticates at the node it reads from', () => {
+    const { lab } = runReader([replica('n2')], { spec: { user: null, password: 'pw' } });
     expect(requests(lab, 'n2')).toMatchObject([
       { kind: 'AUTH', user: null, password: 'pw' },
       { kind: 'GET' },
@@ -341,8 +351,8 @@ describe('1 client that reads', () => {
   test.each([
     ['LOADING Redis is loading the dataset in memory', 2],
     ['MASTERDOWN Link with MASTER is down', 1],
-  ])('after "%s" it has looked for a replica %i times', (text, times) => {
-    const { lab } = readers([replica('n2')], { nodes: { n2: { GET: { kind: 'error', text } } } }, 75);
+  ])('after "%s", has searched for a replica %i times', (text, times) => {
+    const { lab } = runReader([replica('n2')], { nodes: { n2: { GET: { kind: 'error', text } } } }, 75);
     lab.script('n2', { GET: { kind: 'bulk', text: null } }).run(60);
     expect(refused(lab)).toEqual({ [text.split(' ')[0]!]: 1 });
     expect(lab.actor('p1').accepted).toHaveLength(times);
@@ -350,8 +360,8 @@ describe('1 client that reads', () => {
     expect(lab.openAt('n2')).toHaveLength(1);
   });
 
-  test('a lost connection is refused only if a read is under way; the next read looks again', () => {
-    const { lab } = readers([replica('n2')], {}, 45);
+  test('counts a lost connection as an error only during a read, and searches again for the next read', () => {
+    const { lab } = runReader([replica('n2')], {}, 45);
     lab.hangUp('n2', lab.openAt('n2')[0]!).run(60);
     expect(refused(lab)).toEqual({});
     expect(lab.actor('n2').accepted).toHaveLength(2);
@@ -360,8 +370,8 @@ describe('1 client that reads', () => {
     expect(refused(lab)).toEqual({ CLOSED: 1 });
   });
 
-  test('a reader of one node whose name is unknown is refused, and again at its next read', () => {
-    const lab = stageOf({
+  test('with an unresolvable fixed node, fails the read and resolves the hostname again for the next one', () => {
+    const lab = startClient({
       spec: { direct: { host: 'ghost', port: 6379 }, reads, sentinels: [], writeUs: null },
     });
     expect(refused(lab.run(45))).toEqual({ UNREACHABLE: 1 });

@@ -1,10 +1,10 @@
-/** Delays between attempts, written as the functions that client libraries take. */
+/** Retry delays written as the JavaScript functions that client libraries accept. */
 import { describe, expect, test } from 'vitest';
 import { delay, delayUs } from '../../../models/client/libraries/delays.ts';
 
 const half = () => 0.5;
 
-describe('a delay written as a function', () => {
+describe('a delay function', () => {
   test.each([
     ['250', 3, 250],
     ['(times) => Math.min(times * 50, 2000)', 3, 150],
@@ -19,7 +19,7 @@ describe('a delay written as a function', () => {
     ['(n) => { if (n > 2) { return new Error("no more (3)"); } else { return n * 100; } }', 3, null],
     ['(n) => { if (n > 2) return; return 7; }', 3, null],
     ['n => 100 - 2 * 3 % 4 / 2', 1, 99],
-  ])('%s, attempt %i: %s ms', (text, attempt, expected) => {
+  ])('%s gives for attempt %i a delay of %s ms', (text, attempt, expected) => {
     expect(delayUs(text, attempt, half)).toBe(expected === null ? null : expected * 1000);
   });
 
@@ -30,11 +30,11 @@ describe('a delay written as a function', () => {
     '1 2',
     'times => `100`',
     '((',
-  ])('%s is refused', (text) => {
+  ])('%s is rejected', (text) => {
     expect(delay('100').read(text)).toBeNull();
   });
 
-  test('null and false stand for no further attempt', () => {
+  test('null and false mean no further attempt', () => {
     expect([delay('100').read(null), delay('100').read(false)]).toEqual([{ value: null }, { value: null }]);
   });
 });

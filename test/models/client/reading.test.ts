@@ -1,11 +1,11 @@
-/** Clients that read from replicas, on 1 master, 2 replicas and 3 sentinels. */
+/** Clients that read from replicas, on a cluster of 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import { APP, play, told } from '../../support/play.ts';
 
 const READER = { ...APP, reads: '50ms' };
 
 describe('a discovering client that reads', () => {
-  test('reads from a replica, and looks for another one when that one dies: no read is refused twice', () => {
+  test('switches to another replica when its replica dies, with at most one failed read', () => {
     const refusals = [1, 2, 3, 4, 5, 6].map((seed) => {
       const run = play({ clients: [READER], timeline: [{ at: '0s', kill: 'r2' }], seed, durationS: 20 });
       const { CLOSED = 0, REFUSED = 0, ...others } = run.clients[0]!.refused;
@@ -15,7 +15,7 @@ describe('a discovering client that reads', () => {
     expect(Math.max(...refusals)).toBeLessThanOrEqual(1);
   });
 
-  test('changes nothing for its writes and for the cluster', () => {
+  test('does not affect its own writes or the cluster', () => {
     const plan = { timeline: [{ at: '0s', kill: 'r1' }], durationS: 20 };
     const without = play({ ...plan, clients: [APP] });
     const reading = play({ ...plan, clients: [READER] });
@@ -36,7 +36,7 @@ describe('a discovering client that reads', () => {
     expect(lax.clients[0]!.refused.MASTERDOWN).toBeUndefined();
   });
 
-  test('looks for another replica after -LOADING, and is refused again where there is none', () => {
+  test('searches for another replica after -LOADING, and keeps failing while all replicas are loading', () => {
     const run = play({
       redis: ['appendonly yes', 'key-load-delay 1000', 'loading-process-events-interval-bytes 1024'],
       dataset: { keys: 20_000, valueBytes: 10 },
@@ -54,7 +54,7 @@ describe('a discovering client that reads', () => {
     expect(app!.refusedAt.LOADING![1]).toBeGreaterThan(14_900);
   });
 
-  test('reads from the master when no replica is left, and from nobody when the sentinels are gone too', () => {
+  test('reads from the master when no replica is left, and fails when the Sentinels are down too', () => {
     const run = play({
       clients: [{ name: 'reader', discover: 'sentinel', reads: '50ms' }],
       timeline: [
@@ -79,7 +79,7 @@ describe('a discovering client that reads', () => {
 });
 
 describe('a client with a fixed address that reads', () => {
-  test('gets -LOADING from its node while that loads, its own files and then its master’s (R-CLI-4)', () => {
+  test("gets -LOADING while its node loads its own files and then the master's snapshot (R-CLI-4)", () => {
     const run = play({
       redis: ['appendonly yes', 'key-load-delay 200', 'loading-process-events-interval-bytes 1024'],
       dataset: { keys: 20_000, valueBytes: 10 },

@@ -1,4 +1,4 @@
-/** The `retry` of redis-py, as people write it. */
+/** Parsing of redis-py's `retry` argument from Python syntax. */
 import { expect, test } from 'vitest';
 import { backoffUs, retry } from '../../../models/client/libraries/redisPy/retry.ts';
 import { createStream } from '../../../models/random.ts';
@@ -8,7 +8,7 @@ test.each([
   ['Retry(ConstantBackoff(0.5), -1)', Infinity, [500, 500, 500]],
   ['Retry(ExponentialBackoff(0.5, 0.1), 2)', 2, [200, 400, 500]],
   ['Retry(backoff=ExponentialBackoff(base=0.1, cap=0.5), retries=2)', 2, [200, 400, 500]],
-])('%s tries again %d times, after %j ms', (text, retries, sleepsMs) => {
+])('%s retries %d times, with backoffs of %j ms', (text, retries, sleepsMs) => {
   const { value } = retry.read(text)!;
   expect(value.retries).toBe(retries);
   expect([1, 2, 3].map((failures) => backoffUs(value, failures, createStream(1, '')) / 1000)).toEqual(
@@ -17,7 +17,7 @@ test.each([
 });
 
 test.each(['Retry(ExponentialBackoff(), 3)', 'Retry(MyBackoff(1), 3)', 'Retry(ConstantBackoff(wait), 3)', 3])(
-  '%s is refused',
+  '%s is rejected',
   (text) => {
     expect(retry.read(text)).toBeNull();
   },

@@ -8,7 +8,7 @@ import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.t
 import { parseScenario } from '../../../src/input/load/load.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 
-const PLACE = { socketPath: '/tmp/x/s', folder: '/tmp/x', bind: null };
+const LOCATION = { socketPath: '/tmp/x/s', folder: '/tmp/x', bind: null };
 const resolve = (host: string) => (host === 'r1' ? '10.77.0.2' : host);
 
 function readBack(lines: readonly string[]): { read: ConfLine[]; problems: Problems } {
@@ -38,8 +38,8 @@ const SENTINEL = [
   'sentinel rename-command m CONFIG C0NF',
 ];
 
-describe('configuration files of a recording', () => {
-  test('redis.conf says what the scenario said, with an address for the master', () => {
+describe('the configuration files of a recording', () => {
+  test("redis.conf round-trips the scenario's settings, with the master's hostname resolved", () => {
     const { redis } = deploymentOf(
       [
         'replicaof r1 6379',
@@ -58,41 +58,41 @@ describe('configuration files of a recording', () => {
       ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 1'],
     );
     const { config } = redis[1]!;
-    const { read, problems } = readBack(redisConfLines(config, PLACE, resolve));
-    const again = defaultRedisConfig();
-    applyRedisLines(again, read, problems);
+    const { read, problems } = readBack(redisConfLines(config, LOCATION, resolve));
+    const reparsed = defaultRedisConfig();
+    applyRedisLines(reparsed, read, problems);
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
-    const { dir, unixsocket, 'enable-debug-command': debug, ...unmodelled } = again.unmodelled;
+    const { dir, unixsocket, 'enable-debug-command': debug, ...unmodelled } = reparsed.unmodelled;
     expect([dir, unixsocket, debug]).toEqual(['/tmp/x', '/tmp/x/s', 'yes']);
-    expect({ ...again, unmodelled }).toEqual({ ...config, replicaof: { host: '10.77.0.2', port: 6379 } });
+    expect({ ...reparsed, unmodelled }).toEqual({ ...config, replicaof: { host: '10.77.0.2', port: 6379 } });
   });
 
-  test('an empty save turns saving off, as written', () => {
+  test('an empty save directive is preserved', () => {
     const { redis } = deploymentOf(
       ['replicaof r1 6379', 'save ""'],
       ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 1'],
     );
-    expect(redisConfLines(redis[1]!.config, PLACE, resolve)).toContain('save ""');
+    expect(redisConfLines(redis[1]!.config, LOCATION, resolve)).toContain('save ""');
   });
 
-  test('without namespaces a node listens on its own address and calls from it', () => {
-    const lines = redisConfLines(defaultRedisConfig(), { ...PLACE, bind: '127.77.0.1' }, resolve);
+  test('without namespaces, a node listens on and connects from its own address', () => {
+    const lines = redisConfLines(defaultRedisConfig(), { ...LOCATION, bind: '127.77.0.1' }, resolve);
     expect(lines).toContain('bind 127.77.0.1');
     expect(lines).toContain('bind-source-addr 127.77.0.1');
   });
 
-  test('sentinel.conf says what the scenario said, with an address for the master', () => {
+  test("sentinel.conf round-trips the scenario's settings, with the master's hostname resolved", () => {
     const { sentinels } = deploymentOf(['replicaof r1 6379'], SENTINEL);
     const { config } = sentinels[0]!;
-    const { read, problems } = readBack(sentinelConfLines(config, PLACE, resolve));
-    const again = readSentinelLines(read, problems).config;
+    const { read, problems } = readBack(sentinelConfLines(config, LOCATION, resolve));
+    const reparsed = readSentinelLines(read, problems).config;
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
     const masters = config.masters.map((master) => ({ ...master, host: '10.77.0.2' }));
-    expect(again).toEqual({ ...config, masters });
+    expect(reparsed).toEqual({ ...config, masters });
   });
 });
 
-test('a server of 6.2 gets no line that came with 7.0', () => {
+test('directives introduced in 7.0 are dropped for a 6.2 server', () => {
   const lines = ['port 6379', 'enable-debug-command yes', 'sentinel resolve-hostnames no'];
   expect(knownTo(serverOf('redis 6.2.6'), lines)).toEqual([lines[0], lines[2]]);
   expect(knownTo(serverOf('valkey 9.1.0'), lines)).toEqual(lines);

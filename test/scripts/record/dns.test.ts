@@ -1,4 +1,4 @@
-/** The answers of a recording's name server, as Node's own resolver reads them. */
+/** Checks the responses of the recorder's name server with Node.js's resolver. */
 import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
@@ -19,12 +19,12 @@ beforeAll(async () => {
 
 afterAll(() => server.close());
 
-test('a name has its address, whatever the size of its letters', async () => {
+test('a hostname resolves regardless of letter case', async () => {
   expect(await resolver.resolve4('r1')).toEqual(['10.77.0.2']);
   expect(await resolver.resolve4('R1')).toEqual(['10.77.0.2']);
 });
 
-test('a name that is there has no IPv6 address, and one that is lost is not there', async () => {
+test('a known hostname has no IPv6 address, and an unknown one is not found', async () => {
   await expect(resolver.resolve6('r1')).rejects.toMatchObject({ code: 'ENODATA' });
   await expect(resolver.resolve4('r2')).rejects.toMatchObject({ code: 'ENOTFOUND' });
 });

@@ -36,7 +36,7 @@ function scenarioOf(timeline: readonly object[]) {
 
 const SCENARIO = scenarioOf([{ at: '0s', kill: 'r1' }]);
 
-/** A log with lines at so many milliseconds after time zero. */
+/** Builds a log from pairs of time (milliseconds after time zero) and text. */
 function log(role: string, lines: readonly (readonly [number, string])[]): string {
   return lines
     .map(([t, text]) => {
@@ -80,7 +80,7 @@ function clientState(ackedAtMs: readonly number[], ackedBy: readonly string[]): 
   } as unknown as ClientState;
 }
 
-function seen(changes: Partial<Seen> = {}): Seen {
+function observations(changes: Partial<Seen> = {}): Seen {
   const state = clientState([-20, -5, 7100, 19_990], ['10.77.0.2', '10.77.0.2', '10.77.0.3', '10.77.0.3']);
   return {
     version: 'redis 7.0.15',
@@ -95,10 +95,10 @@ function seen(changes: Partial<Seen> = {}): Seen {
   };
 }
 
-describe('the run document of a recording', () => {
-  const document = documentOf(planOf(SCENARIO, 3), seen());
+describe('the run result of a recording', () => {
+  const document = documentOf(planOf(SCENARIO, 3), observations());
 
-  test('has the head of a simulated one, with the version that was recorded', () => {
+  test('has the same header as a simulated one, with the recorded server version', () => {
     expect(document).toMatchObject({
       schema: 'sentinelsim/run/1',
       scenario: 'small',
@@ -109,7 +109,7 @@ describe('the run document of a recording', () => {
     });
   });
 
-  test('events of all logs stand in order of time, named, from time zero to the end', () => {
+  test('has the events of all logs in time order, with node names, up to the end of the run', () => {
     expect(document.events.map(({ t, node, event }) => [t, node, event])).toEqual([
       [-500, 's1', '+sdown'],
       [5000, 's1', '+sdown'],
@@ -131,7 +131,7 @@ describe('the run document of a recording', () => {
     expect(messages.get('next-failover-delay')).toBe('25000');
   });
 
-  test('failovers and expectations are judged by the same measures as simulated ones', () => {
+  test('evaluates failovers and expectations like a simulated one', () => {
     expect(document.failovers).toMatchObject([
       { leader: 's1', from: 'r1', to: 'r2', outcome: 'completed', promotedAt: 6000, switchAt: 7000 },
     ]);
@@ -140,7 +140,7 @@ describe('the run document of a recording', () => {
     ]);
   });
 
-  test('clients have their gaps, refusals and lost writes, and the reason of the loss', () => {
+  test("has each client's gaps, errors and lost writes, with the reason for the loss", () => {
     expect(document.clients).toEqual([
       {
         name: 'app',
@@ -156,24 +156,24 @@ describe('the run document of a recording', () => {
     ]);
   });
 
-  test('without one master at the end nothing is said of lost writes', () => {
+  test('reports no lost-write count unless there is exactly one master at the end', () => {
     const state = clientState([], []);
     const clients = [{ state, startUs: ZERO_US, kept: null }];
-    expect(documentOf(planOf(SCENARIO, 3), seen({ clients })).clients[0]!.lost).toBeNull();
+    expect(documentOf(planOf(SCENARIO, 3), observations({ clients })).clients[0]!.lost).toBeNull();
   });
 
   test.each([
     ['with', SCENARIO],
     ['without', scenarioOf([])],
-  ])('%s a timeline, what was over at time zero stands apart', (_, scenario) => {
-    const { startUp, events } = documentOf(planOf(scenario, 3), seen());
+  ])('%s a timeline, lists start-up events separately', (_, scenario) => {
+    const { startUp, events } = documentOf(planOf(scenario, 3), observations());
     expect(startUp).toMatchObject([{ t: -9000, event: '+monitor' }]);
     expect(events[0]).toMatchObject({ t: -500, event: '+sdown' });
   });
 });
 
 describe('the plan of a recording', () => {
-  test('has the addresses and the settling time of the simulated run with this seed', () => {
+  test("has the simulator's addresses and a settling time determined by the seed", () => {
     const plan = planOf(SCENARIO, 3);
     const { machines } = createCluster(SCENARIO, 4, { literalTicks: false }).world.plan;
     expect(plan.machines).toEqual(machines);
@@ -191,7 +191,7 @@ describe('final views', () => {
     text: `# Replication\r\n${lines.join('\r\n')}\r\n`,
   });
 
-  test('a replica names its master, its link and its offset', () => {
+  test('a replica reports its master, link status and offset', () => {
     const reply = info(
       'role:slave',
       'master_host:10.77.0.2',
@@ -209,7 +209,7 @@ describe('final views', () => {
     });
   });
 
-  test('a master that loads its data has no key count', () => {
+  test('a master that is loading reports no keys', () => {
     const reply = info('role:master', 'connected_slaves:2', 'master_repl_offset:99');
     const loading: Reply = { kind: 'error', text: 'LOADING Redis is loading the dataset in memory' };
     const view = redisView('r1', [reply, loading], NAMES);
@@ -226,8 +226,8 @@ describe('final views', () => {
     expect(singleMasterOf([{ node: 'r1', down: true }])).toBeNull();
   });
 
-  test('a sentinel has one view for each master', () => {
-    const words = (name: string, ip: string) =>
+  test('a Sentinel has one view per master', () => {
+    const fields = (name: string, ip: string) =>
       [
         'name',
         name,
@@ -245,8 +245,8 @@ describe('final views', () => {
     const masters: Reply = {
       kind: 'array',
       items: [
-        { kind: 'array', items: words('m', '10.77.0.2') },
-        { kind: 'array', items: words('n', '10.9.9.9') },
+        { kind: 'array', items: fields('m', '10.77.0.2') },
+        { kind: 'array', items: fields('n', '10.9.9.9') },
       ],
     };
     const common = { node: 's1', configEpoch: 4, flags: ['s_down', 'master'], replicas: 2, sentinels: 1 };

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { parseLogLine, readLog } from '../../../scripts/record/logEvents.ts';
 
-const AT = '7:{role} 23 Nov 2026 21:10:11.123 * ';
+const LINE_PREFIX = '7:{role} 23 Nov 2026 21:10:11.123 * ';
 const parse = (role: string, text: string) => {
-  const event = parseLogLine(AT.replace('{role}', role) + text, 'n');
+  const event = parseLogLine(LINE_PREFIX.replace('{role}', role) + text, 'n');
   return event === null ? null : [event.event, event.message];
 };
 
-describe('a line of a real log', () => {
-  test('has a time in microseconds since 1970, UTC', () => {
+describe('parsing a real log line', () => {
+  test('gives the time in microseconds since the Unix epoch, in UTC', () => {
     expect(parseLogLine('7:M 23 Nov 2026 21:10:11.123 * Ready to accept connections', 'r1')).toEqual({
       atUs: Date.UTC(2026, 10, 23, 21, 10, 11, 123) * 1000,
       node: 'r1',
@@ -97,18 +97,22 @@ describe('a line of a real log', () => {
   });
 
   test.each([
-    ['C', 'DB saved on disk', 'the child of a BGSAVE speaks of its own part'],
+    ['C', 'DB saved on disk', 'it comes from the BGSAVE child process'],
     ['M', 'Background RDB transfer terminated with success', 'no file was written'],
     ['M', '+sdown master m 1 2', 'a data node has no Sentinel events'],
-    ['X', '+no-such-event', 'the models do not know it'],
-    ['X', 'Sentinel new configuration saved on disk', 'it changes nothing that is told'],
-    ['M', 'The server is now ready to accept connections at /run/r.sock', 'its port is ready as well'],
-    ['S', 'Reconnecting to MASTER 10.77.0.2:6379', 'a default log of the simulation does not hold it'],
-  ])('%s: %s is passed over: %s', (role, text) => {
+    ['X', '+no-such-event', 'the event is unknown'],
+    ['X', 'Sentinel new configuration saved on disk', 'it has no corresponding event'],
+    [
+      'M',
+      'The server is now ready to accept connections at /run/r.sock',
+      'the TCP port has its own ready line',
+    ],
+    ['S', 'Reconnecting to MASTER 10.77.0.2:6379', 'it is below the default log level'],
+  ])('%s: %s is skipped: %s', (role, text) => {
     expect(parse(role, text)).toBeNull();
   });
 
-  test('a whole log keeps its order; banners and broken lines are passed over', () => {
+  test('a whole log keeps its order, and banners and truncated lines are skipped', () => {
     const log = [
       '          _._            ',
       '7:X 23 Nov 2026 21:10:11.001 # +sdown master m 10.77.0.2 6379',

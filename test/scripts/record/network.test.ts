@@ -5,26 +5,26 @@ import { Cuts } from '../../../scripts/record/network.ts';
 const A = { from: 'a', to: 'b' };
 const B = { from: 'b', to: 'a' };
 
-describe('cuts between machines', () => {
-  test('two cuts of one path need two healings', () => {
-    const cuts = new Cuts();
-    expect(cuts.change(['a'], ['b'], 1, true)).toEqual({ blocked: [A, B], opened: [] });
-    expect(cuts.change(['a'], ['b'], 1, false)).toEqual({ blocked: [], opened: [] });
-    expect(cuts.change(['a'], ['b'], -1, true)).toEqual({ blocked: [], opened: [B] });
-    expect(cuts.change(['a'], ['b'], -1, false)).toEqual({ blocked: [], opened: [A] });
-    expect(cuts.change(['a'], ['b'], -1, false)).toEqual({ blocked: [], opened: [] });
+describe('partitions between machines', () => {
+  test('a path that is partitioned twice must be healed twice', () => {
+    const partitions = new Cuts();
+    expect(partitions.change(['a'], ['b'], 1, true)).toEqual({ blocked: [A, B], opened: [] });
+    expect(partitions.change(['a'], ['b'], 1, false)).toEqual({ blocked: [], opened: [] });
+    expect(partitions.change(['a'], ['b'], -1, true)).toEqual({ blocked: [], opened: [B] });
+    expect(partitions.change(['a'], ['b'], -1, false)).toEqual({ blocked: [], opened: [A] });
+    expect(partitions.change(['a'], ['b'], -1, false)).toEqual({ blocked: [], opened: [] });
   });
 
-  test('a heal of two groups, or of all, ends every cut between them at once', () => {
-    const cuts = new Cuts();
-    cuts.change(['a'], ['b', 'c'], 1, false);
-    cuts.change(['a'], ['b'], 1, false);
-    expect(cuts.clear(['b'], ['a'])).toEqual({ blocked: [], opened: [A] });
-    expect(cuts.clearAll()).toEqual({ blocked: [], opened: [{ from: 'a', to: 'c' }] });
-    expect(cuts.clearAll()).toEqual({ blocked: [], opened: [] });
+  test('healing two groups, or everything, removes all partitions between them', () => {
+    const partitions = new Cuts();
+    partitions.change(['a'], ['b', 'c'], 1, false);
+    partitions.change(['a'], ['b'], 1, false);
+    expect(partitions.clear(['b'], ['a'])).toEqual({ blocked: [], opened: [A] });
+    expect(partitions.clearAll()).toEqual({ blocked: [], opened: [{ from: 'a', to: 'c' }] });
+    expect(partitions.clearAll()).toEqual({ blocked: [], opened: [] });
   });
 
-  test('a machine in both groups is not cut from itself', () => {
+  test('a machine in both groups is not partitioned from itself', () => {
     expect(new Cuts().change(['a', 'b'], ['b'], 1, false)).toEqual({ blocked: [A], opened: [] });
   });
 });
@@ -32,7 +32,7 @@ describe('cuts between machines', () => {
 describe('a network of loopback addresses', () => {
   const machines = Array.from({ length: 200 }, (_, index) => ({ name: `n${index}`, address: '' }));
 
-  test('gives every machine of every cluster beside it an address of its own', () => {
+  test('gives every machine of every parallel cluster a unique address', () => {
     const addresses = [0, 1, 63].flatMap((slot) => {
       const network = openLoopback(slot, machines);
       return machines.map(({ name }) => network.addressOf(name));
@@ -42,7 +42,7 @@ describe('a network of loopback addresses', () => {
       expect(address).toMatch(/^127\.(7\d|140)\.[01]\.([1-9]|[1-9]\d|1[01]\d|12[0-8])$/);
   });
 
-  test('runs a program as it is and refuses to cut', async () => {
+  test('leaves commands unchanged and rejects partitions', async () => {
     const network = openLoopback(0, machines);
     expect(network.command('n0', 'redis-server', ['x'])).toEqual(['redis-server', ['x']]);
     await expect(network.isolate(['n0'])).rejects.toThrow(/network namespaces/);

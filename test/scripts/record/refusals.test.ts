@@ -13,29 +13,29 @@ const TOPOLOGY = `topology:
   sentinels: { s1: [sentinel resolve-hostnames yes, sentinel monitor m r1 6379 1] }
 `;
 
-function refuse(text: string, hasNamespaces: boolean): void {
+function validate(text: string, hasNamespaces: boolean): void {
   const path = join(writeFiles({ 's.yaml': TOPOLOGY + text }), 's.yaml');
   refuseUnrecordable(path, loadScenario(path), hasNamespaces);
 }
 
-function refusals(text: string, hasNamespaces: boolean): string[] {
-  return diagnosticsOf(() => refuse(text, hasNamespaces)).map(
+function errorsOf(text: string, hasNamespaces: boolean): string[] {
+  return diagnosticsOf(() => validate(text, hasNamespaces)).map(
     (diagnostic) =>
       `${diagnostic.at.line}:${diagnostic.at.column} ${formatDiagnostic(diagnostic).split(': error: ')[1]}`,
   );
 }
 
-describe('what cannot be recorded is refused at its place', () => {
+describe('unrecordable scenario features are rejected with their position', () => {
   test.each([
     ['clock: { node: r1, by: 5s }', 'clock'],
     ['restore: r1', 'restore'],
     ['power-off: r1', 'power-off'],
     ['disk: { node: r1, full: true }', 'disk'],
     ['network: { latency: 5ms }', 'network'],
-  ])('%s, everywhere', (entry, verb) => {
-    const [first, ...more] = refusals(`timeline:\n  - { at: 0s, ${entry} }\n`, true);
+  ])('%s is always rejected', (entry, action) => {
+    const [first, ...more] = errorsOf(`timeline:\n  - { at: 0s, ${entry} }\n`, true);
     expect(more).toEqual([]);
-    expect(first).toMatch(new RegExp(`^5:15 ${verb} cannot be recorded: `));
+    expect(first).toMatch(new RegExp(`^5:15 ${action} cannot be recorded: `));
     expect(first).toContain('simulate it: sentinelsim run');
   });
 
@@ -46,35 +46,35 @@ describe('what cannot be recorded is refused at its place', () => {
     'cut-one-way: [[r1], [r2]]',
     'heal: all',
     'names: { unresolvable: [r1] }',
-  ])('%s, without namespaces alone', (entry) => {
+  ])('%s is rejected only without namespaces', (entry) => {
     const text = `timeline:\n  - { at: 0s, ${entry} }\n`;
-    expect(() => refuse(text, true)).not.toThrow();
-    expect(refusals(text, false)).toEqual([expect.stringMatching(/^5:15 .* needs a network namespace/)]);
+    expect(() => validate(text, true)).not.toThrow();
+    expect(errorsOf(text, false)).toEqual([expect.stringMatching(/^5:15 .* needs a network namespace/)]);
   });
 
-  test('processes and commands need nothing', () => {
-    const verbs = ['kill: r1', 'stop: r1', 'start: r1', 'pause: r1', 'resume: r1', 'command: [r1, PING]'];
-    const text = `timeline:\n${verbs.map((verb) => `  - { at: 0s, ${verb} }\n`).join('')}`;
-    expect(() => refuse(text, false)).not.toThrow();
+  test('process actions and commands need no namespaces', () => {
+    const actions = ['kill: r1', 'stop: r1', 'start: r1', 'pause: r1', 'resume: r1', 'command: [r1, PING]'];
+    const text = `timeline:\n${actions.map((action) => `  - { at: 0s, ${action} }\n`).join('')}`;
+    expect(() => validate(text, false)).not.toThrow();
   });
 
-  test("a latency like the machine's own is accepted, a greater one, jitter and loss are not", () => {
-    expect(() => refuse('network: { latency: 50us }\n', true)).not.toThrow();
+  test("a latency close to the machine's own is accepted; higher latency, jitter and loss are rejected", () => {
+    expect(() => validate('network: { latency: 50us }\n', true)).not.toThrow();
     for (const conditions of ['latency: 5ms', 'jitter: 1ms', 'loss: 0.01'])
-      expect(refusals(`network: { ${conditions} }\n`, true)).toEqual([
+      expect(errorsOf(`network: { ${conditions} }\n`, true)).toEqual([
         expect.stringMatching(/^4:10 these conditions cannot be recorded/),
       ]);
   });
 
-  test('all refusals of a file are shown at once', () => {
+  test('all errors in a file are reported together', () => {
     expect(
-      refusals('timeline:\n  - { at: 0s, power-off: r1 }\n  - { at: 1s, isolate: r1 }\n', false),
+      errorsOf('timeline:\n  - { at: 0s, power-off: r1 }\n  - { at: 1s, isolate: r1 }\n', false),
     ).toHaveLength(2);
   });
 });
 
-describe('the words of npm run record', () => {
-  test('a scenario alone is recorded once, to standard output', () => {
+describe('the arguments of npm run record', () => {
+  test('by default, a scenario is recorded once to standard output', () => {
     expect(readRecordArguments(['s.yaml'])).toEqual({
       path: 's.yaml',
       out: null,
@@ -87,23 +87,23 @@ describe('the words of npm run record', () => {
     });
   });
 
-  test('no more clusters stand side by side than there are runs', () => {
+  test('--parallel is limited to the number of runs', () => {
     expect(readRecordArguments(['s.yaml', '--runs', '3', '--parallel', '8'])).toMatchObject({ parallel: 3 });
   });
 
   test.each([[[]], [['s.yaml', '--runs', '0']], [['s.yaml', '--rums', '1']], [['a', 'b']]])(
     '%j is a usage error',
-    (words) => {
-      expect(() => readRecordArguments(words)).toThrow(UsageError);
+    (args) => {
+      expect(() => readRecordArguments(args)).toThrow(UsageError);
     },
   );
 
-  test('--help says what is needed', () => {
+  test('--help lists the requirements', () => {
     expect(readRecordArguments(['--help'])).toMatch(/iproute2/);
   });
 });
 
-test("a run document's source is the server's own version", () => {
+test("the source of a run result is parsed from the server's version output", () => {
   expect(parseVersion('Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.3.0 bits=64')).toBe(
     'redis 7.0.15',
   );

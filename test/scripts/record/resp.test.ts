@@ -24,29 +24,29 @@ const REPLIES: readonly Reply[] = [
   { kind: 'bulk', text: 'é' },
 ];
 
-describe('RESP2 on a byte stream', () => {
-  test('every kind of reply is read, however the bytes are cut into chunks', () => {
-    // 'a\r\n' has three characters and its own line end inside.
+describe('the RESP2 codec', () => {
+  test('parses every kind of reply, for any chunk size', () => {
+    // The bulk string 'a\r\n' has three bytes and contains a line terminator.
     for (let size = 1; size <= WIRE.length; size++) {
       const reader = new ReplyReader();
       const replies: Reply[] = [];
-      for (let at = 0; at < WIRE.length; at += size)
-        replies.push(...reader.read(WIRE.subarray(at, at + size)));
+      for (let offset = 0; offset < WIRE.length; offset += size)
+        replies.push(...reader.read(WIRE.subarray(offset, offset + size)));
       expect(replies, `chunks of ${size}`).toEqual(REPLIES);
     }
   });
 
-  test('an incomplete array gives nothing until its last byte', () => {
+  test('returns nothing for an array until its last byte arrives', () => {
     const reader = new ReplyReader();
     expect(reader.read(Buffer.from('*2\r\n:1\r\n:2\r'))).toEqual([]);
     expect(reader.read(Buffer.from('\n'))).toHaveLength(1);
   });
 
-  test('what is not RESP2 is an error, not silence', () => {
+  test('throws on input that is not RESP2', () => {
     expect(() => new ReplyReader().read(Buffer.from('HTTP/1.1 400\r\n'))).toThrow(/not RESP2/);
   });
 
-  test('a request is an array of bulk strings whose lengths count bytes', () => {
+  test('encodes a request as an array of bulk strings with lengths in bytes', () => {
     expect(encodeRequest(['SET', 'é', ''])).toBe('*3\r\n$3\r\nSET\r\n$2\r\né\r\n$0\r\n\r\n');
   });
 });

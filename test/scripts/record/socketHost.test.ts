@@ -1,4 +1,4 @@
-/** The client model over real sockets: a server in this process that answers as it is told. */
+/** Runs the client model over real sockets against scripted servers in the test process. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { clientBehaviour } from '../../../models/client/client.ts';
@@ -55,13 +55,13 @@ function start(spec: ClientSpec): SocketHost<ClientSpec, ClientState> {
 }
 
 describe('a client model in real time', () => {
-  test('a direct client authenticates, writes, and counts what is acknowledged and what is refused', async () => {
-    const asked: string[] = [];
+  test('a direct client authenticates, writes, and counts acknowledgements and errors', async () => {
+    const requests: string[] = [];
     const state = await new Promise<ClientState>((resolve) => {
       let host: SocketHost<ClientSpec, ClientState>;
       let writes = 0;
       const answer = (socket: Socket, text: string) => {
-        asked.push(text);
+        requests.push(text);
         const sets = text.split('SET').length - 1;
         for (let i = 0; i < sets; i++) {
           writes++;
@@ -73,7 +73,7 @@ describe('a client model in real time', () => {
         host = start({ ...SPEC, direct: { host: 'r1', port }, password: 'pw' });
       });
     });
-    expect(asked.join('')).toMatch(
+    expect(requests.join('')).toMatch(
       /^\*2\r\n\$4\r\nAUTH\r\n\$2\r\npw\r\n\*3\r\n\$3\r\nSET\r\n\$5\r\napp:0\r\n/,
     );
     expect(state.ackedSequences).toEqual([0]);
@@ -81,7 +81,7 @@ describe('a client model in real time', () => {
     expect(state.refused).toMatchObject([{ kind: 'NOREPLICAS', count: 1 }]);
   });
 
-  test('a discovering client asks the sentinel, checks ROLE and writes to the node that it was named', async () => {
+  test('a discovering client asks the Sentinel, checks ROLE and writes to the reported node', async () => {
     const state = await new Promise<ClientState>((resolve) => {
       let host: SocketHost<ClientSpec, ClientState>;
       const node = (socket: Socket, text: string) => {
@@ -100,22 +100,22 @@ describe('a client model in real time', () => {
     expect(state.refused).toEqual([]);
   });
 
-  test('a port where nobody listens refuses; a connection that the server drops is closed', async () => {
+  test('a connection that the server drops counts as CLOSED, and a closed port as REFUSED', async () => {
     const kinds = await new Promise<string[]>((resolve) => {
       const closing = createServer((socket) => {
         socket.on('error', () => {});
         socket.on('data', () => {
           socket.destroy();
-          // From now on the port refuses.
+          // From now on, connections to the port are refused.
           closing.close();
         });
       });
       closing.listen(0, '127.0.0.1', () => {
         const { port } = closing.address() as { port: number };
         const host = start({ ...SPEC, direct: { host: 'r1', port } });
-        const look = setInterval(() => {
+        const poll = setInterval(() => {
           if (!host.state.refused.some(({ kind }) => kind === 'REFUSED')) return;
-          clearInterval(look);
+          clearInterval(poll);
           resolve(host.stop().refused.map(({ kind }) => kind));
         }, 5);
       });
@@ -123,7 +123,7 @@ describe('a client model in real time', () => {
     expect(kinds).toEqual(['CLOSED', 'REFUSED']);
   });
 
-  test('up to 1 ms of how late a timer is stays hidden from the model, which draws its own lateness', async () => {
+  test('up to 1 ms of timer delay is hidden from the model, which adds its own delay', async () => {
     const hiddenUs = await new Promise<number>((resolve) => {
       const program: typeof clientBehaviour = {
         ...clientBehaviour,

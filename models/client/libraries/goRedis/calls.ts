@@ -1,4 +1,7 @@
-/** Commands: each takes a connection, or waits for one, and is tried again a few times. */
+/**
+ * Command execution in go-redis: a command takes a pooled connection or waits for one, and is retried up to
+ * `MaxRetries` times.
+ */
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
@@ -24,8 +27,8 @@ export function write(client: Client, host: Host): void {
   attempt(client, host, call);
 }
 
-export function ask(client: Client, host: Host, pool: Pool, search: Search, wants: Call['wants']): void {
-  const call = createCall(pool, search, wants);
+export function ask(client: Client, host: Host, pool: Pool, lookup: Search, query: Call['wants']): void {
+  const call = createCall(pool, lookup, query);
   client.own.calls.push(call);
   attempt(client, host, call);
 }
@@ -34,7 +37,7 @@ export function attempt(client: Client, host: Host, call: Call): void {
   const { pool } = call;
   const { PoolSize } = client.own.options;
   if (pool.isClosed) {
-    end(client, host, call, false);
+    endCall(client, host, call, false);
   } else if (!hasTurn(client, pool)) {
     wait(call, host, 'turn', poolTimeoutUs(client));
   } else {
@@ -71,7 +74,7 @@ export function useMember(client: Client, host: Host, call: Call): void {
   }
   call.member!.isGreeted = true;
   greet(host, line, sentinel ?? client.spec);
-  listenFor(client, host, call, 'greeting');
+  awaitReply(client, host, call, 'greeting');
 }
 
 function transmit(client: Client, host: Host, call: Call): void {
@@ -81,23 +84,26 @@ function transmit(client: Client, host: Host, call: Call): void {
     const command = call.wants === 'master' ? 'GET-MASTER-ADDR-BY-NAME' : 'SENTINELS';
     host.send(connection, { kind: 'SENTINEL', words: [command, client.spec.masterName] });
   }
-  listenFor(client, host, call, 'reply');
+  awaitReply(client, host, call, 'reply');
 }
 
-function listenFor({ own }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
+function awaitReply({ own }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
   wait(call, host, step, own.options.ReadTimeout);
   if (own.options.ContextTimeoutEnabled && call.search !== null)
     call.dueUs = Math.min(call.dueUs, Math.max(host.nowUs, call.search.endsUs));
 }
 
-// --- How it ends ------------------------------------------------------------------------------------------------
+// --- Failure and completion -------------------------------------------------------------------------------------
 
-/** A sentinel is not asked again for an answer that nobody needs any more. */
+/**
+ * Retries a failed command after a backoff, or ends it. A Sentinel query is not retried once its master
+ * lookup is over.
+ */
 export function failed(client: Client, host: Host, call: Call, failure: Failure): void {
-  const isInVain = call.search?.isOver === true;
-  if (failure.isFinal || isInVain || call.attempt >= client.own.options.MaxRetries) {
-    end(client, host, call, failure.endsSearch === true);
-    if (call.search === null) reject(client, host, failure.why);
+  const isObsolete = call.search?.isOver === true;
+  if (failure.isFinal || isObsolete || call.attempt >= client.own.options.MaxRetries) {
+    endCall(client, host, call, failure.endsLookup === true);
+    if (call.search === null) reject(client, host, failure.reason);
     return;
   }
   call.attempt++;
@@ -110,28 +116,31 @@ function backoffUs({ own, luck }: Client, attempts: number): number {
   return Math.min(MinRetryBackoff + drawBelow(luck, MinRetryBackoff * 2 ** attempts), MaxRetryBackoff ?? 0);
 }
 
-/** The connection is lost, or has been silent for too long. */
-export function lineFailed(client: Client, host: Host, call: Call, why: OwnRefusal): void {
+/** Handles a lost connection or a read timeout during a command. */
+export function lineFailed(client: Client, host: Host, call: Call, reason: OwnRefusal): void {
   release(client, host, call, true);
-  if (call.step === 'greeting') greetingFailed(client, host, call, why);
-  else failed(client, host, call, { why, isFinal: false });
+  if (call.step === 'greeting') onHandshakeFailed(client, host, call, reason);
+  else failed(client, host, call, { reason, isFinal: false });
 }
 
-/** Before the command is tried again, the greeting is, over the connection that has ended. */
-function greetingFailed(client: Client, host: Host, call: Call, why: OwnRefusal): void {
-  failed(client, host, call, { why, isFinal: why === 'TIMEOUT' });
+/**
+ * go-redis first retries a failed handshake on the dead connection, so those backoffs are added before the
+ * command is retried.
+ */
+function onHandshakeFailed(client: Client, host: Host, call: Call, reason: OwnRefusal): void {
+  failed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });
   if (call.step !== 'pause') return;
   for (let attempts = 1; attempts <= client.own.options.MaxRetries; attempts++)
     call.dueUs += backoffUs(client, attempts);
 }
 
-/** Whoever asked is told, of a search. */
-function end(
+/** Ends a command. For a Sentinel query, queues the result for its master lookup. */
+function endCall(
   client: Client,
   host: Host,
   call: Call,
-  endsSearch: boolean,
-  found: Endpoint | null = null,
+  endsLookup: boolean,
+  master: Endpoint | null = null,
 ): void {
   const { own } = client;
   release(client, host, call, false);
@@ -139,14 +148,17 @@ function end(
   wait(call, host, 'nothing', null);
   if (call.search === null) return;
   own.calls = own.calls.filter((other) => other !== call);
-  own.errands.push({ kind: 'answer', call, found, endsSearch });
+  own.errands.push({ kind: 'answer', call, master, endsLookup });
 }
 
-/** Nobody needs the answer any more; one that has been asked for is still waited for. */
-export function giveUpWaiting(client: Client, host: Host, search: Search): void {
+/**
+ * Cancels the Sentinel queries of a master lookup, except those that are already waiting for a handshake or a
+ * reply.
+ */
+export function giveUpWaiting(client: Client, host: Host, lookup: Search): void {
   for (const call of client.own.calls) {
     const isAsking = call.step === 'greeting' || call.step === 'reply';
-    if (call.search === search && !isAsking) end(client, host, call, false);
+    if (call.search === lookup && !isAsking) endCall(client, host, call, false);
   }
 }
 
@@ -155,12 +167,12 @@ export function onReply(client: Client, host: Host, call: Call, reply: Reply): v
   if (line.greetings > 0) {
     if (--line.greetings === 0) transmit(client, host, call);
   } else if (call.wants === null) {
-    onWritten(client, host, call, reply);
+    onWriteReply(client, host, call, reply);
   } else {
     release(client, host, call, false);
     if (call.wants === 'others') learnSentinels(client.own, reply, call.pool);
     const [address, port] = call.wants === 'master' ? textsOf(reply) : [];
-    end(client, host, call, false, port === undefined ? null : { host: address!, port: Number(port) });
+    endCall(client, host, call, false, port === undefined ? null : { host: address!, port: Number(port) });
   }
 }
 
@@ -169,11 +181,11 @@ function learnSentinels({ sentinels }: GoRedis, reply: Reply, { sentinel }: Pool
     if (!sentinels.some((one) => isSame(one, each))) sentinels.push({ ...sentinel!, ...each });
 }
 
-function onWritten(client: Client, host: Host, call: Call, reply: Reply): void {
-  const why = reply.kind === 'error' ? errorKind(reply.text) : null;
-  release(client, host, call, why === 'READONLY');
-  if (why !== null) {
-    failed(client, host, call, { why, isFinal: !client.own.habits.retriedAfter.includes(why) });
+function onWriteReply(client: Client, host: Host, call: Call, reply: Reply): void {
+  const reason = reply.kind === 'error' ? errorKind(reply.text) : null;
+  release(client, host, call, reason === 'READONLY');
+  if (reason !== null) {
+    failed(client, host, call, { reason, isFinal: !client.own.habits.retriedAfter.includes(reason) });
     return;
   }
   wait(call, host, 'nothing', null);

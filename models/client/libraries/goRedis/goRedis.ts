@@ -1,7 +1,9 @@
 /**
- * go-redis 9, `NewFailoverClient`. It has a pool of connections to the master and one to each sentinel, and all work alike: a command
- * takes a connection, or dials a few times for one, and is tried again a few times. Each dial to the master asks a sentinel for it
- * first: the one that answered last, whose +switch-master closes the connections to the old master, or else all of them at once.
+ * The model of go-redis 9's `NewFailoverClient`. It has one connection pool for the master and one for each
+ * Sentinel, and all work alike: a command takes a connection or dials for one, and both dials and commands
+ * are retried. Each dial to the master first asks a Sentinel for the address. It asks the Sentinel that
+ * answered last, whose +switch-master also closes the connections to the old master; if that fails, it asks
+ * all Sentinels at once.
  */
 import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
@@ -14,53 +16,63 @@ import { dialled, fill, onDue, tryFailed } from './pool.ts';
 import { expire, onAnswer, search } from './search.ts';
 import { type Call, type Client, create, type Errand, type GoRedis } from './state.ts';
 
-/** Does what the parts have left to each other, in turn. */
-function runErrands(client: Client, host: Host): void {
+/** Runs the deferred steps that the pool, command and lookup modules have queued for each other, in order. */
+function runDeferredSteps(client: Client, host: Host): void {
   const { errands } = client.own;
-  while (errands.length > 0) run(client, host, errands.shift()!);
+  while (errands.length > 0) runStep(client, host, errands.shift()!);
 }
 
-function run(client: Client, host: Host, errand: Errand): void {
-  switch (errand.kind) {
+function runStep(client: Client, host: Host, step: Errand): void {
+  switch (step.kind) {
     case 'turn':
-      passOn(client, host, errand.pool);
+      passOn(client, host, step.pool);
       break;
     case 'use':
-      if (errand.call.step === 'dial') useMember(client, host, errand.call);
+      if (step.call.step === 'dial') useMember(client, host, step.call);
       break;
     case 'fail':
-      if (errand.call.step === 'dial') failed(client, host, errand.call, errand.failure);
+      if (step.call.step === 'dial') failed(client, host, step.call, step.failure);
       break;
     case 'search':
-      search(client, host, errand.dial, errand.endsUs);
+      search(client, host, step.dial, step.endsUs);
       break;
     case 'answer':
-      onAnswer(client, host, errand.call, errand.found, errand.endsSearch);
+      onAnswer(client, host, step.call, step.master, step.endsLookup);
   }
 }
 
-function goOn(client: Client, host: Host): void {
-  runErrands(client, host);
+function afterEvent(client: Client, host: Host): void {
+  runDeferredSteps(client, host);
   schedule(client, host);
 }
 
-/** A dial to a sentinel may end in the same instant as the search that needs it: of a hundred so many are heard of first, as measured. */
-const HEARD_FIRST = 2;
+/**
+ * A dial to a Sentinel can time out at the same instant as the master lookup that needs it. This is the
+ * measured percentage of such ties in which the dial's timeout is handled first.
+ */
+const DIAL_TIMEOUT_FIRST_PERCENT = 2;
 
-/** What was due first comes first, however late the program wakes. */
+/** Handles all expired deadlines in the order in which they were due, however late the process wakes. */
 function wake(client: Client, host: Host): void {
-  for (let dueUs = earliest(client.own); dueUs <= host.nowUs; dueUs = earliest(client.own)) {
-    meetDeadlines(client, host, dueUs);
-    runErrands(client, host);
+  for (
+    let dueUs = earliestDeadlineUs(client.own);
+    dueUs <= host.nowUs;
+    dueUs = earliestDeadlineUs(client.own)
+  ) {
+    handleDeadlines(client, host, dueUs);
+    runDeferredSteps(client, host);
   }
 }
 
-/** Dials to sentinels that end with the search are counted before the dial to the master fails. */
-function meetDeadlines(client: Client, host: Host, dueUs: number): void {
+/**
+ * Handles the deadlines at `dueUs`. Sentinel dials that expire together with a lookup count as failed before
+ * the dial to the master fails.
+ */
+function handleDeadlines(client: Client, host: Host, dueUs: number): void {
   const { own, luck } = client;
   const dials = own.dials.filter((dial) => dial.dueUs === dueUs);
   const expiring = own.searches.filter((each) => !each.isOver && each.endsUs === dueUs);
-  if (expiring.length > 0 && dials.length > 0 && drawBelow(luck, 100) < HEARD_FIRST) {
+  if (expiring.length > 0 && dials.length > 0 && drawBelow(luck, 100) < DIAL_TIMEOUT_FIRST_PERCENT) {
     for (const dial of dials) onDue(client, host, dial);
     return;
   }
@@ -74,8 +86,11 @@ function meetDeadlines(client: Client, host: Host, dueUs: number): void {
   if (own.listensUs === dueUs) openListener(client, host);
 }
 
-/** Asked twice for each write; by index, it is small enough for V8 to inline. */
-function earliest({ listensUs, calls, dials, searches }: GoRedis): number {
+/**
+ * Returns the earliest deadline. Called twice per write; index loops keep the function small enough for V8 to
+ * inline.
+ */
+function earliestDeadlineUs({ listensUs, calls, dials, searches }: GoRedis): number {
   let dueUs = listensUs;
   for (let i = 0; i < calls.length; i++) dueUs = Math.min(dueUs, calls[i]!.dueUs);
   for (let i = 0; i < dials.length; i++) dueUs = Math.min(dueUs, dials[i]!.dueUs);
@@ -84,10 +99,13 @@ function earliest({ listensUs, calls, dials, searches }: GoRedis): number {
   return dueUs;
 }
 
-/** The program sleeps until the earliest of them is due, and may wake late, or for one that is no more: most deadlines are never met. */
+/**
+ * Sets the timer for the earliest deadline. A timer is never moved later, because most deadlines are
+ * cancelled before they expire; the process may therefore wake with nothing due.
+ */
 function schedule(client: Client, host: Host): void {
   const { own } = client;
-  const dueUs = earliest(own);
+  const dueUs = earliestDeadlineUs(own);
   if (dueUs >= own.sleepsUntilUs) return;
   own.sleepsUntilUs = dueUs;
   setTimer(client, host, 0, Math.max(0, dueUs - host.nowUs));
@@ -100,8 +118,8 @@ function callOf({ calls }: GoRedis, connection: ConnectionId): Call | undefined 
 const dialOf = ({ dials }: GoRedis, connection: ConnectionId) =>
   dials.find(({ line }) => line?.connection === connection);
 
-/** One that has ended is found out when somebody takes it. */
-function idleLost({ master, chosen }: GoRedis, connection: ConnectionId): void {
+/** Marks an idle connection as closed. The pool discards it when a command next takes it. */
+function onIdleConnectionLost({ master, chosen }: GoRedis, connection: ConnectionId): void {
   const idle = [...master.idle, ...(chosen?.idle ?? [])].find(({ line }) => line.connection === connection);
   if (idle !== undefined) idle.line.connection = 0;
 }
@@ -112,44 +130,44 @@ export const goRedis: Library<GoRedis> = {
 
   start(client, host) {
     fill(client, host, client.own.master);
-    goOn(client, host);
+    afterEvent(client, host);
   },
 
   write(client, host) {
     write(client, host);
-    goOn(client, host);
+    afterEvent(client, host);
   },
 
   connected(client, host, connection) {
     const dial = dialOf(client.own, connection);
     if (client.own.listener?.connection === connection) greetAsListener(client, host);
     else if (dial !== undefined) dialled(client, host, dial);
-    goOn(client, host);
+    afterEvent(client, host);
   },
 
-  lost(client, host, connection, why) {
+  lost(client, host, connection, reason) {
     const { own } = client;
     const call = callOf(own, connection);
     const dial = dialOf(own, connection);
     if (own.listener?.connection === connection) listenerLost(client, host);
-    else if (call !== undefined) lineFailed(client, host, call, why);
-    else if (dial !== undefined) tryFailed(client, host, dial, { why, isFinal: false });
-    else idleLost(own, connection);
-    goOn(client, host);
+    else if (call !== undefined) lineFailed(client, host, call, reason);
+    else if (dial !== undefined) tryFailed(client, host, dial, { reason, isFinal: false });
+    else onIdleConnectionLost(own, connection);
+    afterEvent(client, host);
   },
 
   receive(client, host, connection, message) {
     const call = callOf(client.own, connection);
     if (client.own.listener?.connection === connection) onAnnouncement(client, host, message);
     else if (call !== undefined) onReply(client, host, call, message as Reply);
-    goOn(client, host);
+    afterEvent(client, host);
   },
 
   timers: [
     (client, host) => {
       client.own.sleepsUntilUs = NEVER;
       wake(client, host);
-      goOn(client, host);
+      afterEvent(client, host);
     },
   ],
 };

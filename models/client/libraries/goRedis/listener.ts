@@ -1,4 +1,7 @@
-/** The subscription to the chosen sentinel, and what its +switch-master does to the connections to the old master. */
+/**
+ * go-redis's +switch-master subscription at its current Sentinel, and the closing of connections to the old
+ * master.
+ */
 import type { Message } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { closeLine, type Endpoint, greet, isSame, NEVER, openLine } from '../application.ts';
@@ -6,11 +9,11 @@ import { lineFailed } from './calls.ts';
 import { closePool } from './pool.ts';
 import type { Client } from './state.ts';
 
-const PAUSE_US = 100_000;
+const RECONNECT_DELAY_US = 100_000;
 
 export function openListener({ own }: Client, host: Host): void {
   own.listener = openLine(host, own.chosen!.sentinel!);
-  own.listensUs = own.listener === null ? host.nowUs + PAUSE_US : NEVER;
+  own.listensUs = own.listener === null ? host.nowUs + RECONNECT_DELAY_US : NEVER;
 }
 
 export function greetAsListener({ own }: Client, host: Host): void {
@@ -19,7 +22,7 @@ export function greetAsListener({ own }: Client, host: Host): void {
 
 export function listenerLost({ own }: Client, host: Host): void {
   own.listener = null;
-  own.listensUs = host.nowUs + PAUSE_US;
+  own.listensUs = host.nowUs + RECONNECT_DELAY_US;
 }
 
 export function leaveSentinel(client: Client, host: Host): void {
@@ -35,17 +38,17 @@ export function leaveSentinel(client: Client, host: Host): void {
 
 export function onAnnouncement(client: Client, host: Host, message: Message): void {
   const { own, spec } = client;
-  const line = own.listener!;
-  if (line.greetings > 0) {
-    if (--line.greetings === 0)
-      host.send(line.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
+  const link = own.listener!;
+  if (link.greetings > 0) {
+    if (--link.greetings === 0)
+      host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
   } else if (message.kind === 'message' && typeof message.payload === 'string') {
     const [name, , , address, port] = message.payload.split(' ');
     if (name === spec.masterName) changeMaster(client, host, { host: address!, port: Number(port) });
   }
 }
 
-/** Connections to another one are closed, in use or not. */
+/** Sets the master's address and closes all connections to any other address, whether idle or in use. */
 export function changeMaster(client: Client, host: Host, master: Endpoint): void {
   const { own } = client;
   if (own.masterAt !== null && isSame(own.masterAt, master)) return;

@@ -1,34 +1,34 @@
-/** The options of `NewFailoverClient`, their defaults, and what versions do differently. */
+/** The options of go-redis's `NewFailoverClient`, their defaults, and the differences between versions. */
 import { count, countOrNone, duration, flag, inert, type Option } from '../options.ts';
 
-/** A pool has ten connections for each processor; four processors are assumed. */
+/** The default pool size is ten connections per CPU; the model assumes four CPUs. */
 const POOL_SIZE = 40;
 
-/** Zero stands for the default. */
+/** Wraps an option so that 0 selects its default, as in Go. */
 const orDefault = <T>(option: Option<T>): Option<T> => ({
   ...option,
-  read: (written) => (written === 0 ? { value: option.fallback } : option.read(written)),
+  read: (input) => (input === 0 ? { value: option.fallback } : option.read(input)),
 });
 
-const time = (fallback: string | null) => orDefault(duration(fallback, -1));
+const durationOption = (fallback: string | null) => orDefault(duration(fallback, -1));
 
 /** The fields of `FailoverOptions`. */
 export const OPTIONS = {
-  DialTimeout: time('5s'),
+  DialTimeout: durationOption('5s'),
   DialerRetries: orDefault(count(5)),
-  DialerRetryTimeout: time('100ms'),
-  ReadTimeout: time('5s'),
+  DialerRetryTimeout: durationOption('100ms'),
+  ReadTimeout: durationOption('5s'),
   MaxRetries: orDefault(countOrNone(3, -1)),
-  MinRetryBackoff: time('10ms'),
-  MaxRetryBackoff: time('1s'),
+  MinRetryBackoff: durationOption('10ms'),
+  MaxRetryBackoff: durationOption('1s'),
   PoolSize: orDefault(count(POOL_SIZE)),
-  /** A second more than `ReadTimeout`. */
-  PoolTimeout: time(null),
+  /** Defaults to `ReadTimeout` plus one second. */
+  PoolTimeout: durationOption(null),
   MinIdleConns: count(0),
-  ConnMaxIdleTime: time('30m'),
-  ConnMaxLifetime: time(null),
+  ConnMaxIdleTime: durationOption('30m'),
+  ConnMaxLifetime: durationOption(null),
   PoolFIFO: flag(false),
-  /** Whether a sentinel's answer is waited for only as long as the dial that needs it. */
+  /** If true, the wait for a Sentinel's reply is limited by the deadline of the dial that needs the reply. */
   ContextTimeoutEnabled: flag(false),
   WriteTimeout: inert,
   MaxIdleConns: inert,
@@ -41,32 +41,32 @@ export const OPTIONS = {
   DB: inert,
   Protocol: inert,
   IdentitySuffix: inert,
-  /** Only `NewFailoverClusterClient` heeds it, and the next. */
+  /** Only `NewFailoverClusterClient` uses this option and `RouteRandomly`. */
   RouteByLatency: inert,
   RouteRandomly: inert,
 };
 
 export const OPTIONS_9_17 = {
   ...OPTIONS,
-  ReadTimeout: time('3s'),
-  MinRetryBackoff: time('8ms'),
-  MaxRetryBackoff: time('512ms'),
+  ReadTimeout: durationOption('3s'),
+  MinRetryBackoff: durationOption('8ms'),
+  MaxRetryBackoff: durationOption('512ms'),
 };
 
-/** What the versions do differently, whatever the options. */
+/** Differences between go-redis versions that no option controls. */
 export interface Habits {
   /**
-   * `DialTimeout` is for all attempts of a dial together, and a dial that ran into it is not repeated by the command. There is a pause
-   * after the last attempt, too.
+   * If true, `DialTimeout` covers all attempts of a dial together, a command is not retried after its dial
+   * times out, and the last attempt is also followed by a pause.
    */
   readonly dialsInOneGo: boolean;
-  /** Replies after which a command is tried again. */
+  /** Error replies after which a command is retried. */
   readonly retriedAfter: readonly string[];
 }
 
-const RETRIED_AFTER = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN'];
+const RETRYABLE_ERRORS = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN'];
 
 export const HABITS: Readonly<Record<string, Habits>> = {
-  '9.17': { dialsInOneGo: true, retriedAfter: RETRIED_AFTER },
-  '9.22': { dialsInOneGo: false, retriedAfter: [...RETRIED_AFTER, 'NOREPLICAS'] },
+  '9.17': { dialsInOneGo: true, retriedAfter: RETRYABLE_ERRORS },
+  '9.22': { dialsInOneGo: false, retriedAfter: [...RETRYABLE_ERRORS, 'NOREPLICAS'] },
 };

@@ -1,4 +1,4 @@
-/** The pools of connections: who may use one, and the dials that make them. */
+/** The connection pools of go-redis: taking and releasing connections, and dialling new ones. */
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { closeLine, type Endpoint, NEVER, openLine } from '../application.ts';
@@ -6,40 +6,40 @@ import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
-/** `PoolSize` connections may be in use or being made at once. */
+/** True if the pool has a free slot. At most `PoolSize` connections can be in use or being dialled. */
 export function hasTurn({ own }: Client, pool: Pool): boolean {
   const { calls, dials, options } = own;
-  return calls.length + dials.length < options.PoolSize || turnsTaken(own, pool) < options.PoolSize;
+  return calls.length + dials.length < options.PoolSize || countTakenSlots(own, pool) < options.PoolSize;
 }
 
-function turnsTaken(own: GoRedis, pool: Pool): number {
-  let taken = inUse(own, pool);
-  for (const dial of own.dials) if (dial.pool === pool && dial.purpose !== 'probe') taken++;
+function countTakenSlots(state: GoRedis, pool: Pool): number {
+  let taken = countInUse(state, pool);
+  for (const dial of state.dials) if (dial.pool === pool && dial.purpose !== 'probe') taken++;
   return taken;
 }
 
-function inUse({ calls }: GoRedis, pool: Pool): number {
+function countInUse({ calls }: GoRedis, pool: Pool): number {
   let used = 0;
   for (const call of calls) if (call.pool === pool && (call.member !== null || call.step === 'takes')) used++;
   return used;
 }
 
-/** So many that have ended meanwhile are thrown away before a new one is made. */
-const TRIES = 3;
+/** The number of stale idle connections that a command discards before it dials a new one. */
+const MAX_IDLE_TRIES = 3;
 
-/** An idle connection; null: there is none. */
+/** Takes a usable idle connection from the pool. Null if there is none. */
 export function takeIdle(client: Client, host: Host, pool: Pool): Member | null {
-  for (let tries = 0; tries < TRIES; tries++) {
-    const member = client.own.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
+  for (let tries = 0; tries < MAX_IDLE_TRIES; tries++) {
+    const pooled = client.own.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
     fill(client, host, pool);
-    if (member === undefined) return null;
-    if (isGood(client, host, member)) return member;
-    closeLine(host, member.line);
+    if (pooled === undefined) return null;
+    if (isUsable(client, host, pooled)) return pooled;
+    closeLine(host, pooled.line);
   }
   return null;
 }
 
-function isGood({ own }: Client, host: Host, { line, madeUs, usedUs }: Member): boolean {
+function isUsable({ own }: Client, host: Host, { line, madeUs, usedUs }: Member): boolean {
   const { ConnMaxLifetime, ConnMaxIdleTime } = own.options;
   return (
     line.connection !== 0 &&
@@ -48,7 +48,7 @@ function isGood({ own }: Client, host: Host, { line, madeUs, usedUs }: Member): 
   );
 }
 
-/** The command needs its connection no more. */
+/** Returns a command's connection to the pool, or closes it if it is broken or the pool is closed. */
 export function release(client: Client, host: Host, call: Call, isBroken: boolean): void {
   const { pool, member } = call;
   if (member === null) return;
@@ -60,30 +60,30 @@ export function release(client: Client, host: Host, call: Call, isBroken: boolea
     member.usedUs = host.nowUs;
     pool.idle.push(member);
   }
-  passTurn(client, pool);
+  releaseSlot(client, pool);
 }
 
-function passTurn({ own }: Client, pool: Pool): void {
+function releaseSlot({ own }: Client, pool: Pool): void {
   if (nextInTurn(own, pool) !== null) own.errands.push({ kind: 'turn', pool });
 }
 
-/** Whoever has waited longest. */
+/** Returns the command that has waited longest for a slot in the pool. Null if none is waiting. */
 export function nextInTurn({ calls }: GoRedis, pool: Pool): Call | null {
   return calls.find((call) => call.step === 'turn' && call.pool === pool) ?? null;
 }
 
-/** Makes connections in advance, `MinIdleConns` of them. */
+/** Dials connections in advance until the pool has `MinIdleConns` idle ones. */
 export function fill(client: Client, host: Host, pool: Pool): void {
-  if (pool.idle.length < client.own.options.MinIdleConns) dialAhead(client, host, pool);
+  if (pool.idle.length < client.own.options.MinIdleConns) dialIdleConnections(client, host, pool);
 }
 
-function dialAhead(client: Client, host: Host, pool: Pool): void {
+function dialIdleConnections(client: Client, host: Host, pool: Pool): void {
   const { dials, options } = client.own;
   const { MinIdleConns, PoolSize } = options;
   if (pool.isClosed || pool.failedDials >= PoolSize) return;
-  const coming = dials.filter((dial) => dial.pool === pool && dial.purpose === 'idle').length;
-  const there = pool.idle.length + coming;
-  const wanted = Math.min(MinIdleConns - there, PoolSize - there - inUse(client.own, pool));
+  const dialling = dials.filter((dial) => dial.pool === pool && dial.purpose === 'idle').length;
+  const available = pool.idle.length + dialling;
+  const wanted = Math.min(MinIdleConns - available, PoolSize - available - countInUse(client.own, pool));
   for (let i = 0; i < wanted && hasTurn(client, pool); i++) startDial(client, host, pool, 'idle', null);
 }
 
@@ -98,7 +98,10 @@ export function closePool({ own }: Client, host: Host, pool: Pool): void {
 // --- Dials ------------------------------------------------------------------------------------------------------
 
 const PROBE_PAUSE_US = 1_000_000;
-/** Dials that began together do not go on in step: now the one fails first, now the other. */
+/**
+ * Maximum random delay added to the pause between dial attempts, so that dials that start together fail in
+ * varying order.
+ */
 const PAUSE_LATENESS_US = 400;
 
 export function startDial(
@@ -128,7 +131,7 @@ function tryDial(client: Client, host: Host, dial: Dial): void {
 export function connect(client: Client, host: Host, dial: Dial, endpoint: Endpoint, endsUs: number): void {
   dial.line = openLine(host, endpoint);
   dial.dueUs = endsUs;
-  if (dial.line === null) tryFailed(client, host, dial, { why: 'UNREACHABLE', isFinal: false });
+  if (dial.line === null) tryFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
 }
 
 export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failure): void {
@@ -142,72 +145,76 @@ export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failu
     const pauseUs = dial.purpose === 'probe' ? PROBE_PAUSE_US : (DialerRetryTimeout ?? 0);
     dial.dueUs = host.nowUs + pauseUs + drawBelow(client.luck, PAUSE_LATENESS_US);
   } else {
-    dialFailed(client, host, dial);
+    onDialFailed(client, host, dial);
   }
 }
 
-function dialFailed(client: Client, host: Host, dial: Dial): void {
+function onDialFailed(client: Client, host: Host, dial: Dial): void {
   const { pool, call } = dial;
   const { own } = client;
-  remove(client, dial);
+  removeDial(client, dial);
   if (++pool.failedDials === own.options.PoolSize && !pool.isClosed)
     startDial(client, host, pool, 'probe', null);
   if (call !== null) own.errands.push({ kind: 'fail', call, failure: pool.lastFailure });
-  passTurn(client, pool);
+  releaseSlot(client, pool);
 }
 
-function remove({ own }: Client, dial: Dial): void {
+function removeDial({ own }: Client, dial: Dial): void {
   own.dials = own.dials.filter((other) => other !== dial);
 }
 
 export function dialled(client: Client, host: Host, dial: Dial): void {
   const { pool } = dial;
-  remove(client, dial);
+  removeDial(client, dial);
   if (dial.purpose === 'probe' || pool.isClosed) {
     if (dial.purpose === 'probe') pool.failedDials = 0;
     closeLine(host, dial.line);
     if (dial.call !== null)
-      client.own.errands.push({ kind: 'fail', call: dial.call, failure: { why: 'CLOSED', isFinal: true } });
+      client.own.errands.push({
+        kind: 'fail',
+        call: dial.call,
+        failure: { reason: 'CLOSED', isFinal: true },
+      });
     return;
   }
-  const line = dial.line!;
-  const address = `${line.endpoint.host}:${line.endpoint.port}`;
-  const member = { line, address, isGreeted: false, madeUs: host.nowUs, usedUs: host.nowUs };
-  const call = dial.purpose === 'idle' ? null : (dial.call ?? waitingCall(client, pool));
+  const link = dial.line!;
+  const address = `${link.endpoint.host}:${link.endpoint.port}`;
+  const pooled = { line: link, address, isGreeted: false, madeUs: host.nowUs, usedUs: host.nowUs };
+  const call = dial.purpose === 'idle' ? null : (dial.call ?? findCallAwaitingDial(client, pool));
   if (call === null) {
-    pool.idle.push(member);
-    passTurn(client, pool);
+    pool.idle.push(pooled);
+    releaseSlot(client, pool);
     return;
   }
   abandonDial(client, call);
-  call.member = member;
+  call.member = pooled;
   client.own.errands.push({ kind: 'use', call });
 }
 
-/** Whoever waited for this connection is gone: it is for the next. */
-function waitingCall({ own }: Client, pool: Pool): Call | null {
+/** Finds another command that is waiting for a connection, for a dial whose own command has ended. */
+function findCallAwaitingDial({ own }: Client, pool: Pool): Call | null {
   return own.calls.find((call) => call.pool === pool && call.step === 'dial' && call.member === null) ?? null;
 }
 
-/** The dial that the command waits for goes on by itself, and keeps its turn until it ends. */
+/** Detaches a command from its dial. The dial continues and keeps its pool slot until it ends. */
 export function abandonDial({ own }: Client, call: Call): void {
   for (const dial of own.dials) if (dial.call === call) dial.call = null;
 }
 
-/** An attempt whose time is over fails; after a pause the next one begins. */
+/** Handles a dial's deadline: a running attempt times out, or a pause ends and the next attempt starts. */
 export function onDue(client: Client, host: Host, dial: Dial): void {
-  // 9.17 pauses after the last attempt, too.
-  const isSpent = dial.purpose !== 'probe' && dial.failures >= client.own.options.DialerRetries;
-  if (dial.line !== null) tryFailed(client, host, dial, timedOut(client));
-  else if (isSpent) dialFailed(client, host, dial);
+  // Version 9.17 also pauses after the last attempt.
+  const isExhausted = dial.purpose !== 'probe' && dial.failures >= client.own.options.DialerRetries;
+  if (dial.line !== null) tryFailed(client, host, dial, dialTimeoutFailure(client));
+  else if (isExhausted) onDialFailed(client, host, dial);
   else tryDial(client, host, dial);
 }
 
 /**
- * Go's error for a dial that runs into its time names the connection in two of three cases, as measured, and otherwise the time of whoever
- * asked for it, which 9.17 takes for the end of the search.
+ * The failure for a dial timeout. As measured, Go reports a network timeout in two of three cases and the
+ * caller's expired context otherwise. Version 9.17 treats the latter as the end of the master lookup.
  */
-function timedOut({ own, luck }: Client): Failure {
+function dialTimeoutFailure({ own, luck }: Client): Failure {
   const isFinal = own.habits.dialsInOneGo;
-  return { why: 'TIMEOUT', isFinal, endsSearch: isFinal && drawBelow(luck, 3) === 0 };
+  return { reason: 'TIMEOUT', isFinal, endsLookup: isFinal && drawBelow(luck, 3) === 0 };
 }

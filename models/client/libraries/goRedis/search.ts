@@ -1,6 +1,7 @@
 /**
- * Who is the master? Each dial to it asks the chosen sentinel. Where that does not answer, one dial after the other may ask it once
- * more, and then all sentinels at once: the first that answers is the chosen one from then on.
+ * The master lookup of go-redis. Each dial to the master asks the current Sentinel. If that fails, the
+ * lookups take turns to ask it once more and then to ask all Sentinels at once. The first Sentinel to answer
+ * becomes the current one.
  */
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
@@ -12,27 +13,30 @@ import { type Call, type Client, createPool, type Dial, type Failure, type Searc
 
 export function search(client: Client, host: Host, dial: Dial, endsUs: number): void {
   const { own } = client;
-  const started: Search = { dial, endsUs, isOver: false, stage: 'waits', found: null };
-  own.searches.push(started);
-  if (own.choosing === null) askOnce(client, host, started);
+  const lookup: Search = { dial, endsUs, isOver: false, stage: 'waits', found: null };
+  own.searches.push(lookup);
+  if (own.choosing === null) askCurrentSentinel(client, host, lookup);
 }
 
-function askOnce(client: Client, host: Host, asking: Search): void {
+function askCurrentSentinel(client: Client, host: Host, lookup: Search): void {
   const { chosen } = client.own;
-  asking.stage = 'once';
-  if (chosen === null) queue(client, host, asking);
-  else if (asking.isOver) endInVain(client, host, asking);
-  else ask(client, host, chosen, asking, 'master');
+  lookup.stage = 'once';
+  if (chosen === null) enqueue(client, host, lookup);
+  else if (lookup.isOver) failLookup(client, host, lookup);
+  else ask(client, host, chosen, lookup, 'master');
 }
 
-function queue(client: Client, host: Host, asking: Search): void {
-  asking.stage = 'queues';
-  client.own.queue.push(asking);
-  admit(client, host);
+function enqueue(client: Client, host: Host, lookup: Search): void {
+  lookup.stage = 'queues';
+  client.own.queue.push(lookup);
+  admitNext(client, host);
 }
 
-/** The next may ask the chosen sentinel once more, or all of them. */
-function admit(client: Client, host: Host): void {
+/**
+ * Lets the next queued lookup ask the current Sentinel once more, or all Sentinels if there is no current
+ * one.
+ */
+function admitNext(client: Client, host: Host): void {
   const { own } = client;
   if (own.choosing !== null) return;
   const next = own.queue.shift();
@@ -42,71 +46,83 @@ function admit(client: Client, host: Host): void {
     askAll(client, host, next);
   } else {
     next.stage = 'twice';
-    if (next.isOver) endInVain(client, host, next);
+    if (next.isOver) failLookup(client, host, next);
     else ask(client, host, own.chosen, next, 'master');
   }
 }
 
-/** All are asked at once, so chance decides whom the question reaches first. */
-function askAll(client: Client, host: Host, asking: Search): void {
+/** Asks all Sentinels concurrently. The order in which the queries are sent is random. */
+function askAll(client: Client, host: Host, lookup: Search): void {
   const { own, luck } = client;
-  asking.stage = 'all';
-  if (asking.isOver) {
-    endSurveyIfDone(client, host, asking);
+  lookup.stage = 'all';
+  if (lookup.isOver) {
+    endAskAllIfDone(client, host, lookup);
     return;
   }
-  const inTurn = own.sentinels.map((sentinel) => ({ sentinel, turn: drawUint32(luck) }));
-  inTurn.sort((one, other) => one.turn - other.turn);
-  for (const { sentinel } of inTurn) {
+  const shuffled = own.sentinels.map((sentinel) => ({ sentinel, turn: drawUint32(luck) }));
+  shuffled.sort((one, other) => one.turn - other.turn);
+  for (const { sentinel } of shuffled) {
     const pool = createPool(sentinel);
     fill(client, host, pool);
-    ask(client, host, pool, asking, 'master');
+    ask(client, host, pool, lookup, 'master');
   }
 }
 
-/** `found` is null: the sentinel has no answer. */
+/**
+ * Handles the result of a Sentinel query. `master` is null if the query failed or the Sentinel reported no
+ * address.
+ */
 export function onAnswer(
   client: Client,
   host: Host,
   { pool, search, wants }: Call,
-  found: Endpoint | null,
-  endsSearch: boolean,
+  master: Endpoint | null,
+  endsLookup: boolean,
 ): void {
   const { own } = client;
-  const asking = search!;
-  if (asking.stage === 'all') {
+  const lookup = search!;
+  if (lookup.stage === 'all') {
     if (wants === 'others') openListener(client, host);
-    else if (found !== null && asking.found === null) choose(client, host, asking, pool, found);
+    else if (master !== null && lookup.found === null) chooseSentinel(client, host, lookup, pool, master);
     else closePool(client, host, pool);
-    endSurveyIfDone(client, host, asking);
-  } else if (found !== null) {
-    finish(client, host, asking);
-    dialTo(client, host, asking, found);
-  } else if (asking.isOver || endsSearch) {
-    endInVain(client, host, asking);
-  } else if (asking.stage === 'once') {
-    queue(client, host, asking);
+    endAskAllIfDone(client, host, lookup);
+  } else if (master !== null) {
+    finishLookup(client, host, lookup);
+    dialTo(client, host, lookup, master);
+  } else if (lookup.isOver || endsLookup) {
+    failLookup(client, host, lookup);
+  } else if (lookup.stage === 'once') {
+    enqueue(client, host, lookup);
   } else {
     if (own.chosen !== null) leaveSentinel(client, host);
-    askAll(client, host, asking);
+    askAll(client, host, lookup);
   }
 }
 
-/** The first that answers; of the others only those are waited for that have been asked already. */
-function choose(client: Client, host: Host, asking: Search, pool: Call['pool'], found: Endpoint): void {
-  asking.found = found;
-  asking.isOver = true;
+/**
+ * Makes the first Sentinel that answered the current one. Only queries already sent to the others are still
+ * awaited.
+ */
+function chooseSentinel(
+  client: Client,
+  host: Host,
+  lookup: Search,
+  pool: Call['pool'],
+  master: Endpoint,
+): void {
+  lookup.found = master;
+  lookup.isOver = true;
   client.own.chosen = pool;
-  giveUpWaiting(client, host, asking);
-  ask(client, host, pool, asking, 'others');
+  giveUpWaiting(client, host, lookup);
+  ask(client, host, pool, lookup, 'others');
 }
 
-function endSurveyIfDone(client: Client, host: Host, asking: Search): void {
+function endAskAllIfDone(client: Client, host: Host, lookup: Search): void {
   const { own } = client;
-  if (!own.searches.includes(asking) || own.calls.some((call) => call.search === asking)) return;
-  finish(client, host, asking);
-  if (asking.found !== null) dialTo(client, host, asking, asking.found);
-  else tryFailed(client, host, asking.dial, { why: 'NOMASTER', isFinal: own.habits.dialsInOneGo });
+  if (!own.searches.includes(lookup) || own.calls.some((call) => call.search === lookup)) return;
+  finishLookup(client, host, lookup);
+  if (lookup.found !== null) dialTo(client, host, lookup, lookup.found);
+  else tryFailed(client, host, lookup.dial, { reason: 'NOMASTER', isFinal: own.habits.dialsInOneGo });
 }
 
 function dialTo(client: Client, host: Host, { dial, endsUs }: Search, master: Endpoint): void {
@@ -114,26 +130,32 @@ function dialTo(client: Client, host: Host, { dial, endsUs }: Search, master: En
   connect(client, host, dial, master, endsUs);
 }
 
-const EXPIRED: Failure = { why: 'TIMEOUT', isFinal: true };
+const EXPIRED: Failure = { reason: 'TIMEOUT', isFinal: true };
 
-/** A sentinel that has been asked twice is left, whatever has come between. */
-function endInVain(client: Client, host: Host, asking: Search): void {
-  if (asking.stage === 'twice' && client.own.chosen !== null) leaveSentinel(client, host);
-  finish(client, host, asking);
-  tryFailed(client, host, asking.dial, EXPIRED);
+/**
+ * Fails a lookup that has expired. If it was asking the current Sentinel for the second time, that Sentinel
+ * is dropped, whatever the reason for the failure.
+ */
+function failLookup(client: Client, host: Host, lookup: Search): void {
+  if (lookup.stage === 'twice' && client.own.chosen !== null) leaveSentinel(client, host);
+  finishLookup(client, host, lookup);
+  tryFailed(client, host, lookup.dial, EXPIRED);
 }
 
-/** Those that waited go on, and then the next in the queue. */
-function finish(client: Client, host: Host, ended: Search): void {
+/**
+ * Removes a lookup. If it held the lock on the choice of Sentinel, the blocked lookups resume, and then the
+ * next queued one.
+ */
+function finishLookup(client: Client, host: Host, ended: Search): void {
   const { own } = client;
   own.searches = own.searches.filter((other) => other !== ended);
   if (own.choosing !== ended) return;
   own.choosing = null;
-  for (const each of own.searches) if (each.stage === 'waits') askOnce(client, host, each);
-  admit(client, host);
+  for (const each of own.searches) if (each.stage === 'waits') askCurrentSentinel(client, host, each);
+  admitNext(client, host);
 }
 
-/** The dial that needs the answer is over; a sentinel that has been asked is still waited for. */
+/** Ends a lookup at its dial's deadline. Queries already sent to a Sentinel are still awaited. */
 export function expire(client: Client, host: Host, expired: Search): void {
   expired.isOver = true;
   giveUpWaiting(client, host, expired);

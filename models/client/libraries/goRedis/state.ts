@@ -1,4 +1,4 @@
-/** What a client of go-redis remembers: its pools, the dials that fill them, its commands, and its searches for the master. */
+/** The state of a go-redis client: its pools, dials, commands and master lookups. */
 import type { Host } from '../../../process.ts';
 import type { OwnRefusal } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
@@ -6,52 +6,64 @@ import { type Application, type ApplicationSpec, type Endpoint, type Line, NEVER
 import { type OptionsOf, optionsInForce } from '../options.ts';
 import { HABITS, type Habits, OPTIONS, OPTIONS_9_17 } from './options.ts';
 
-/** A connection of a pool. */
+/** A connection that belongs to a pool. */
 export interface Member {
   readonly line: Line;
   /** `host:port`. */
   readonly address: string;
-  /** Some are made in advance, and say who they are when they are used first. */
+  /**
+   * False until the handshake is sent, which happens on first use, also for connections dialled in advance.
+   */
   isGreeted: boolean;
   readonly madeUs: number;
   usedUs: number;
 }
 
 export interface Pool {
-  /** Null: wherever the master is. */
+  /** The Sentinel that the pool connects to. Null for the master's pool. */
   readonly sentinel: SentinelAddress | null;
-  /** The last used one last. */
+  /** Idle connections, the most recently used last. */
   readonly idle: Member[];
-  /** So many dials have failed since the pool was made, or a probe succeeded: with `PoolSize` of them, commands fail at once. */
+  /**
+   * Failed dials since the pool was created or a probe succeeded. Once this reaches `PoolSize`, commands fail
+   * immediately.
+   */
   failedDials: number;
   lastFailure: Failure;
   isClosed: boolean;
 }
 
-/** Makes a connection, or gives up after some attempts. */
+/** The opening of one connection, with its retries. */
 export interface Dial {
   readonly pool: Pool;
-  /** `probe`: it only finds out whether dialling makes sense again. */
+  /** A `probe` only tests whether dialling works again; an `idle` dial serves `MinIdleConns`. */
   readonly purpose: 'command' | 'idle' | 'probe';
-  /** The command that waits for it, if one still does. */
+  /** The command waiting for this dial. Null if there is none. */
   call: Call | null;
-  /** Null: between two attempts, or while a sentinel is asked where the master is. */
+  /** Null between two attempts and during the master lookup. */
   line: Line | null;
-  /** When the attempt is over, or the next one due. */
+  /** When the current attempt times out or the next one starts. */
   dueUs: number;
-  /** When it is given up, whatever it does then. */
+  /** The deadline for all attempts together. */
   readonly endsUs: number;
   failures: number;
 }
 
-/** A command, from its first attempt to its last. */
+/** One command, across all its attempts. */
 export interface Call {
   readonly pool: Pool;
-  /** What it asks for the master on behalf of; null: it is the application's own. */
+  /** The master lookup that this Sentinel query belongs to. Null for the application's own command. */
   readonly search: Search | null;
-  /** `others`: who the other sentinels are. */
+  /**
+   * What a Sentinel query asks for: the master's address or the other Sentinels. Null for the application's
+   * own command.
+   */
   readonly wants: 'master' | 'others' | null;
-  /** What it waits for; `turn`: all of `PoolSize` are in use, or being made; `takes`: it has its turn, and looks for a connection. */
+  /**
+   * What the command is waiting for. `turn`: a free slot, as `PoolSize` connections are in use or being
+   * dialled. `takes`: it has a slot and is taking an idle connection. `greeting`: the handshake. `pause`: a
+   * retry backoff.
+   */
   step: 'turn' | 'takes' | 'dial' | 'greeting' | 'reply' | 'pause' | 'nothing';
   member: Member | null;
   attempt: number;
@@ -59,25 +71,31 @@ export interface Call {
 }
 
 export interface Failure {
-  readonly why: OwnRefusal | string;
-  /** The command is not tried again. */
+  readonly reason: OwnRefusal | string;
+  /** If true, the command is not retried. */
   readonly isFinal: boolean;
-  /** It is taken for the end of the dial that needs a sentinel's answer, so that no other sentinel is asked. */
-  readonly endsSearch?: boolean;
+  /**
+   * If true, go-redis takes the error for the expiry of the dial to the master and asks no other Sentinel.
+   */
+  readonly endsLookup?: boolean;
 }
 
-/** Asks for the master, on behalf of a dial to it. */
+/** A lookup of the master's address, on behalf of a dial to the master. */
 export interface Search {
   readonly dial: Dial;
-  /** Until then the dial waits for an answer. */
+  /** The deadline of the dial that needs the address. */
   readonly endsUs: number;
   isOver: boolean;
-  /** The chosen sentinel is asked `once` by all that search, then by one after the other: `twice`, and then `all` are. */
+  /**
+   * `waits`: blocked while another lookup chooses a Sentinel. `once`: asking the current Sentinel,
+   * concurrently with other lookups. `queues`: waiting for its turn to choose. `twice`: asking the current
+   * Sentinel again. `all`: asking all Sentinels.
+   */
   stage: 'waits' | 'once' | 'queues' | 'twice' | 'all';
   found: Endpoint | null;
 }
 
-/** What one part of the library leaves to another. */
+/** A step that one module of the model queues for another, to be run after the current event. */
 export type Errand =
   | { readonly kind: 'turn'; readonly pool: Pool }
   | { readonly kind: 'use'; readonly call: Call }
@@ -86,8 +104,8 @@ export type Errand =
   | {
       readonly kind: 'answer';
       readonly call: Call;
-      readonly found: Endpoint | null;
-      readonly endsSearch: boolean;
+      readonly master: Endpoint | null;
+      readonly endsLookup: boolean;
     };
 
 export interface GoRedis {
@@ -96,18 +114,20 @@ export interface GoRedis {
   readonly master: Pool;
   masterAt: Endpoint | null;
   readonly sentinels: SentinelAddress[];
-  /** That of the sentinel which is asked and listened to. */
+  /** The pool of the current Sentinel, which the client queries and subscribes to. */
   chosen: Pool | null;
   listener: Line | null;
-  /** When the listener connects again. */
+  /** When the +switch-master listener reconnects. */
   listensUs: number;
-  /** The first is the application's, for one write after the other; those to sentinels are here while they last. */
+  /**
+   * The first entry is reused for each write of the application. The others are Sentinel queries in progress.
+   */
   calls: Call[];
   dials: Dial[];
   searches: Search[];
-  /** The search that may leave the chosen sentinel for another one; all others wait meanwhile. */
+  /** The lookup that holds the lock on replacing the current Sentinel. New lookups wait until it ends. */
   choosing: Search | null;
-  /** Those that want to, in the order in which they came. */
+  /** Lookups waiting for the lock on replacing the current Sentinel, in arrival order. */
   queue: Search[];
   readonly errands: Errand[];
   sleepsUntilUs: number;
@@ -119,12 +139,12 @@ export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   sentinel,
   idle: [],
   failedDials: 0,
-  lastFailure: { why: 'CLOSED', isFinal: false },
+  lastFailure: { reason: 'CLOSED', isFinal: false },
   isClosed: false,
 });
 
-export function createCall(pool: Pool, search: Call['search'], wants: Call['wants']): Call {
-  return { pool, search, wants, step: 'nothing', member: null, attempt: 0, dueUs: NEVER };
+export function createCall(pool: Pool, lookup: Call['search'], query: Call['wants']): Call {
+  return { pool, search: lookup, wants: query, step: 'nothing', member: null, attempt: 0, dueUs: NEVER };
 }
 
 export function create({ options, version, sentinels }: ApplicationSpec): GoRedis {

@@ -1,7 +1,7 @@
 /**
- * ioredis 6.2, and 5 where it differs. Each attempt asks the next sentinel for the master, connects to it, looks whether it is
- * one and then sends again what was unanswered. While a connection stands, only its end, `socketTimeout` or `failoverDetector`
- * make the library look for another master.
+ * The model of ioredis 6.2 and 5. Each connection attempt asks the next Sentinel for the master, connects,
+ * checks the role and resends unanswered commands. Once connected, the library looks for another master only
+ * when the connection closes, `socketTimeout` expires or `failoverDetector` reports a switch.
  */
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
@@ -20,7 +20,10 @@ import {
   transmit,
 } from './stream.ts';
 
-/** `blockingTimeout` counts for commands that block, and only where it is set; Redis's own time-out goes first. */
+/**
+ * The client-side limit for a blocking command; null unless `blockingTimeout` is set. If the command has a
+ * server-side timeout, the limit is that timeout plus the grace period.
+ */
 function blockingLimitUs({ task, own }: Client): number | null {
   const { blockingTimeout, blockingTimeoutGrace } = own.options;
   if (blockingTimeout === null || task.command !== 'BLPOP') return null;
@@ -38,8 +41,11 @@ function write(client: Client, host: Host): void {
 
 const NO_ITEM: Reply = { kind: 'array', items: null };
 
-/** After `blockingTimeout` a command ends as if Redis had found nothing; its connection stays. */
-function commandTimedOut(client: Client, host: Host): void {
+/**
+ * After `commandTimeout` the command fails. After `blockingTimeout` it returns null, as if Redis had found
+ * nothing. The connection stays open in both cases.
+ */
+function onCommandTimeout(client: Client, host: Host): void {
   if (client.own.options.commandTimeout !== null) settle(client, host, client.sequence, 'TIMEOUT');
   else {
     client.heard = NO_ITEM;
@@ -47,14 +53,17 @@ function commandTimedOut(client: Client, host: Host): void {
   }
 }
 
-/** `<name> <old address> <old port> <new address> <new port>`; one disconnection a failover. */
-function onAnnouncement(client: Client, host: Host, message: Message): void {
+/**
+ * Handles +switch-master (`<name> <old address> <old port> <new address> <new port>`). Disconnects only once
+ * per failover.
+ */
+function onListenerMessage(client: Client, host: Host, message: Message): void {
   if (message.kind !== 'message' || typeof message.payload !== 'string') return;
   const name = message.payload.split(' ').slice(0, -4).join(' ');
   if (name === client.spec.masterName && client.own.status !== 'ending') endStream(client, host);
 }
 
-const isLine = (line: Line | null, connection: ConnectionId) => line?.connection === connection;
+const hasConnection = (link: Line | null, connection: ConnectionId) => link?.connection === connection;
 
 export const ioredis: Library<Ioredis> = {
   versions: { 5: OPTIONS_5, '6.2': OPTIONS },
@@ -63,25 +72,25 @@ export const ioredis: Library<Ioredis> = {
   write,
 
   connected(client, host, connection) {
-    if (isLine(client.own.asked, connection)) greetSentinel(client, host);
-    else if (isLine(client.own.stream, connection)) onStreamConnected(client, host);
+    if (hasConnection(client.own.asked, connection)) greetSentinel(client, host);
+    else if (hasConnection(client.own.stream, connection)) onStreamConnected(client, host);
   },
 
-  lost(client, host, connection, why) {
+  lost(client, host, connection, reason) {
     const { own } = client;
-    if (isLine(own.asked, connection)) skipSentinel(client, host);
-    else if (isLine(own.stream, connection)) onStreamClosed(client, host, why);
+    if (hasConnection(own.asked, connection)) skipSentinel(client, host);
+    else if (hasConnection(own.stream, connection)) onStreamClosed(client, host, reason);
     else {
-      const index = own.listeners.findIndex((line) => isLine(line, connection));
+      const index = own.listeners.findIndex((link) => hasConnection(link, connection));
       if (index >= 0) onListenerLost(client, host, index);
     }
   },
 
   receive(client, host, connection, message) {
     const { own } = client;
-    if (isLine(own.stream, connection)) onStreamReply(client, host, message as Reply);
-    else if (isLine(own.asked, connection)) onSentinelReply(client, host, message as Reply);
-    else onAnnouncement(client, host, message);
+    if (hasConnection(own.stream, connection)) onStreamReply(client, host, message as Reply);
+    else if (hasConnection(own.asked, connection)) onSentinelReply(client, host, message as Reply);
+    else onListenerMessage(client, host, message);
   },
 
   timers: [
@@ -92,7 +101,7 @@ export const ioredis: Library<Ioredis> = {
     destroyStream,
     destroyStream,
     checkReadiness,
-    commandTimedOut,
+    onCommandTimeout,
     listen,
   ],
 };

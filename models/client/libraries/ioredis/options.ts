@@ -1,4 +1,4 @@
-/** The options of `new Redis`, and their defaults. */
+/** The options of ioredis's `new Redis`, and their defaults. */
 import { delay } from '../delays.ts';
 import { count, flag, inert, milliseconds, orNull } from '../options.ts';
 
@@ -33,7 +33,10 @@ export const OPTIONS = {
   disableClientInfo: inert,
   replyMapping: inert,
   stringNumbers: inert,
-  /** Sentinel ends the connections of a master that it demotes, so that nobody is told READONLY for long. */
+  /**
+   * Ignored: Sentinel closes the connections of a master that it demotes, so a client does not get READONLY
+   * for long.
+   */
   reconnectOnError: inert,
 };
 

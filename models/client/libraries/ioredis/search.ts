@@ -1,4 +1,4 @@
-/** How ioredis finds the master: it asks one sentinel after the other. */
+/** The master lookup of ioredis, which asks one Sentinel after another. */
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
@@ -18,8 +18,8 @@ export function connect(client: Client, host: Host): void {
   askNext(client, host);
 }
 
-/** What it computes for each sentinel that it asks. */
-const QUESTION_US = 1900;
+/** CPU time for each Sentinel query. */
+const SENTINEL_QUERY_CPU_US = 1900;
 
 export function askNext(client: Client, host: Host): void {
   const { own } = client;
@@ -47,47 +47,51 @@ export function greetSentinel(client: Client, host: Host): void {
   const { own } = client;
   greet(host, own.asked!, client.spec.sentinels[0]!);
   const { sentinelCommandTimeout } = own.options;
-  const restUs = sentinelCommandTimeout === null ? null : own.askedUs + sentinelCommandTimeout - host.nowUs;
-  setTimer(client, host, TIMER.asking, restUs);
+  const remainingUs =
+    sentinelCommandTimeout === null ? null : own.askedUs + sentinelCommandTimeout - host.nowUs;
+  setTimer(client, host, TIMER.asking, remainingUs);
 }
 
-function ask(client: Client, host: Host, question: string): void {
-  host.send(client.own.asked!.connection, { kind: 'SENTINEL', words: [question, client.spec.masterName] });
+function sendQuery(client: Client, host: Host, subcommand: string): void {
+  host.send(client.own.asked!.connection, { kind: 'SENTINEL', words: [subcommand, client.spec.masterName] });
 }
 
 export function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const line = own.asked!;
-  if (line.greetings > 0) {
-    if (--line.greetings === 0) {
-      ask(client, host, isReader(client) ? 'REPLICAS' : 'GET-MASTER-ADDR-BY-NAME');
+  const link = own.asked!;
+  if (link.greetings > 0) {
+    if (--link.greetings === 0) {
+      sendQuery(client, host, isReader(client) ? 'REPLICAS' : 'GET-MASTER-ADDR-BY-NAME');
     }
   } else if (isReader(client)) {
     const replicas = endpointsOf(reply, ['disconnected', 's_down', 'o_down']);
     own.named = replicas[drawBelow(client.luck, Math.max(1, replicas.length))] ?? null;
-    leaveSentinel(client, host);
+    finishQuery(client, host);
   } else if (own.named !== null) {
     for (const endpoint of endpointsOf(reply, ['disconnected'])) {
       if (!own.sentinels.some((known) => isSame(known, endpoint))) own.sentinels.push(endpoint);
     }
-    leaveSentinel(client, host);
+    finishQuery(client, host);
   } else {
     const [address, port] = textsOf(reply);
     if (typeof address === 'string') own.named = { host: address, port: Number(port) };
     if (own.named === null || !own.options.updateSentinels) {
-      leaveSentinel(client, host);
+      finishQuery(client, host);
       return;
     }
-    ask(client, host, 'SENTINELS');
+    sendQuery(client, host, 'SENTINELS');
     setTimer(client, host, TIMER.asking, own.options.sentinelCommandTimeout);
   }
 }
 
-/** It has said what it knows. */
-function leaveSentinel(client: Client, host: Host): void {
+/**
+ * Closes the connection to the queried Sentinel, then connects to the reported server or asks the next
+ * Sentinel.
+ */
+function finishQuery(client: Client, host: Host): void {
   const { own } = client;
   stopTimer(client, TIMER.asking);
-  compute(client, host, QUESTION_US);
+  compute(client, host, SENTINEL_QUERY_CPU_US);
   closeLine(host, own.asked);
   own.asked = null;
   if (own.named === null) askNext(client, host);
@@ -96,5 +100,5 @@ function leaveSentinel(client: Client, host: Host): void {
 
 export function skipSentinel(client: Client, host: Host): void {
   client.own.named = null;
-  leaveSentinel(client, host);
+  finishQuery(client, host);
 }

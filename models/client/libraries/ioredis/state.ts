@@ -1,4 +1,4 @@
-/** What a client of ioredis remembers. */
+/** The state of an ioredis client. */
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
 import {
@@ -12,51 +12,66 @@ import { type Delay, delayUs } from '../delays.ts';
 import { type OptionsOf, optionsInForce } from '../options.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
 
-/** The places of its timers. */
+/** Indexes of the library's timers. */
 export const TIMER = {
-  /** The next attempt to connect. */
+  /** The next connection attempt. */
   retry: 0,
-  /** Every sentinel was asked in vain; they are asked again. */
+  /** The next round of Sentinel queries, after all Sentinels have failed. */
   askAgain: 1,
-  /** The sentinel that is asked has taken too long. */
+  /** The timeout of the current Sentinel query. */
   asking: 2,
-  /** The master has not accepted in time. */
+  /** `connectTimeout` of the connection to the master. */
   connecting: 3,
-  /** Nothing has come for `socketTimeout`. */
+  /** `socketTimeout`: no data has arrived from the master. */
   silence: 4,
-  /** The server has not closed in time. */
+  /** `disconnectTimeout`: the server has not closed its side. */
   ending: 5,
-  /** The server was loading. */
+  /** The next ready check, after the server reported that it is loading. */
   readyCheck: 6,
   command: 7,
-  /** Sentinels that were lost are listened to again. */
+  /** Reconnection of lost +switch-master subscriptions. */
   listen: 8,
 } as const;
 
-/** An unanswered write belongs to the stream, or waits in the offline queue. */
+/** The library's state. An unanswered write is either in `sent` or in the offline queue. */
 export interface Ioredis {
   readonly options: OptionsOf<typeof OPTIONS>;
-  /** Version 6 begins each attempt with the sentinel after the last one; version 5 goes on to the end of the list first. */
+  /**
+   * True for version 6, which starts each attempt at the Sentinel after the last one asked and wraps around.
+   * Version 5 first continues to the end of the list.
+   */
   readonly rotates: boolean;
   readonly sentinels: Endpoint[];
-  /** The place of the sentinel that is asked next. */
+  /** The index of the next Sentinel to ask. */
   cursor: number;
-  /** `ending`: this side has closed, the server has not. */
+  /**
+   * `away`: disconnected. `greeting`: in the handshake or ready check. `ending`: the client has closed its
+   * side, the server has not.
+   */
   status: 'away' | 'connecting' | 'greeting' | 'ready' | 'ending' | 'given-up';
   asked: Line | null;
   askedUs: number;
-  /** Where the sentinel that is asked says the master is. */
+  /** The address that the queried Sentinel has reported. */
   named: Endpoint | null;
   stream: Line | null;
-  /** Attempts since the client was ready, and rounds of the sentinels in one attempt. */
+  /**
+   * Connection attempts since the client was last ready, and rounds through the Sentinel list in the current
+   * attempt.
+   */
   attempts: number;
   rounds: number;
-  /** Numbers of writes, oldest first: sent, and to be sent once the client is ready. */
+  /**
+   * Sequence numbers of writes, oldest first: those sent but unanswered, and those queued until the client is
+   * ready.
+   */
   readonly sent: number[];
   readonly offline: number[];
-  /** What was sent went over an earlier connection, and is out of reach until the client is ready. */
+  /**
+   * True if the writes in `sent` went over a previous connection. They cannot be answered or rejected until
+   * the client is ready.
+   */
   isStranded: boolean;
-  /** Connections on which it listens for +switch-master. */
+  /** Sentinel connections that are subscribed to +switch-master. */
   readonly listeners: Line[];
 }
 
@@ -88,5 +103,5 @@ export function waitFor(client: Client, host: Host, timer: number, strategy: Del
   return waitUs !== null;
 }
 
-/** With `role: 'slave'`. */
+/** True if the application reads from a replica (`role: 'slave'`). */
 export const isReader = ({ task }: Client) => task.command === 'GET';

@@ -1,4 +1,4 @@
-/** The connection of ioredis to the master, and the writes that wait for it. */
+/** ioredis's connection to the master (its `stream`), and the writes that wait for that connection. */
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import type { OwnRefusal } from '../../refusals.ts';
@@ -18,9 +18,9 @@ import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './listeners.ts';
 import { type Client, type Ioredis, isReader, TIMER, waitFor } from './state.ts';
 
-/** What it computes when a connection to the master fails, and before it uses one. */
-const FAILURE_US = 600;
-const GREETING_US = 3800;
+/** CPU time when a connection to the master fails, and when a new one becomes ready. */
+const CONNECTION_FAILURE_CPU_US = 600;
+const CONNECTION_READY_CPU_US = 3800;
 
 export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
@@ -48,7 +48,7 @@ export function checkReadiness(client: Client, host: Host): void {
   }
 }
 
-/** Who may not ask for INFO takes the Sentinel's word for it. */
+/** Handles the ready check's INFO reply. If an ACL denies INFO, the client trusts the Sentinel. */
 function onInfo(client: Client, host: Host, reply: Reply): void {
   if (reply.kind === 'error' && !reply.text.startsWith('NOPERM')) {
     rejectAll(client, host, 'CLOSED');
@@ -56,7 +56,7 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
   } else if (reply.kind === 'info' && reply.info.loading) {
     setTimer(client, host, TIMER.readyCheck, Math.min(1_000_000, client.own.options.maxLoadingRetryTime));
   } else if (reply.kind === 'info' && reply.info.role !== (isReader(client) ? 'slave' : 'master')) {
-    if (!client.own.rotates) passOver(client.own);
+    if (!client.own.rotates) skipAfterRoleMismatch(client.own);
     endStream(client, host);
   } else {
     becomeReady(client, host);
@@ -66,10 +66,10 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
 function becomeReady(client: Client, host: Host): void {
   const { own } = client;
   const { endpoint } = own.stream!;
-  compute(client, host, GREETING_US);
+  compute(client, host, CONNECTION_READY_CPU_US);
   own.status = 'ready';
   own.attempts = 0;
-  if (own.options.failoverDetector) preferCurrent(own);
+  if (own.options.failoverDetector) preferCurrentSentinel(own);
   client.connectedTo = `${endpoint.host}:${endpoint.port}`;
   const unanswered = own.sent.splice(0);
   own.isStranded = false;
@@ -80,19 +80,22 @@ function becomeReady(client: Client, host: Host): void {
   for (const sequence of own.offline.splice(0)) transmit(client, host, sequence);
 }
 
-/** The sentinel that named the master comes first from now on. */
-function preferCurrent(own: Ioredis): void {
-  if (own.cursor > 1) own.sentinels.unshift(...own.sentinels.splice(own.cursor - 1));
-  own.cursor = 0;
+/** Moves the Sentinel that reported the master to the front of the list. */
+function preferCurrentSentinel(state: Ioredis): void {
+  if (state.cursor > 1) state.sentinels.unshift(...state.sentinels.splice(state.cursor - 1));
+  state.cursor = 0;
 }
 
-/** Version 5 means to go on with the next sentinel, and goes on with the one after it. */
-function passOver(own: Ioredis): void {
-  own.cursor = Math.min(own.cursor + 2, own.sentinels.length);
-  preferCurrent(own);
+/** After a role mismatch, version 5 intends to continue with the next Sentinel but skips one. */
+function skipAfterRoleMismatch(state: Ioredis): void {
+  state.cursor = Math.min(state.cursor + 2, state.sentinels.length);
+  preferCurrentSentinel(state);
 }
 
-/** Closes this side; the server closes the other once it has read everything, which its answer stands for. */
+/**
+ * Half-closes the connection. The server closes its side after reading all input; the reply to a PING stands
+ * for that.
+ */
 export function endStream(client: Client, host: Host): void {
   const { own } = client;
   own.status = 'ending';
@@ -105,16 +108,16 @@ export function destroyStream(client: Client, host: Host): void {
   onStreamClosed(client, host, 'TIMEOUT');
 }
 
-export function onStreamClosed(client: Client, host: Host, why: OwnRefusal): void {
+export function onStreamClosed(client: Client, host: Host, reason: OwnRefusal): void {
   const { own } = client;
   for (const timer of [TIMER.connecting, TIMER.silence, TIMER.ending, TIMER.readyCheck])
     stopTimer(client, timer);
-  compute(client, host, FAILURE_US);
+  compute(client, host, CONNECTION_FAILURE_CPU_US);
   stopListening(client, host);
   own.stream = null;
   own.status = 'away';
   if (!waitFor(client, host, TIMER.retry, own.options.retryStrategy, ++own.attempts)) {
-    giveUp(client, host, why);
+    giveUp(client, host, reason);
     return;
   }
   const { maxRetriesPerRequest } = own.options;
@@ -122,24 +125,24 @@ export function onStreamClosed(client: Client, host: Host, why: OwnRefusal): voi
   rejectAll(client, host, 'CLOSED');
 }
 
-export function giveUp(client: Client, host: Host, why: OwnRefusal): void {
+export function giveUp(client: Client, host: Host, reason: OwnRefusal): void {
   client.own.status = 'given-up';
-  rejectAll(client, host, why);
+  rejectAll(client, host, reason);
 }
 
-function rejectAll(client: Client, host: Host, why: OwnRefusal): void {
+function rejectAll(client: Client, host: Host, reason: OwnRefusal): void {
   const { own } = client;
-  const within = own.isStranded ? own.offline.splice(0) : [...own.sent.splice(0), ...own.offline.splice(0)];
-  for (const sequence of within) settle(client, host, sequence, why);
+  const rejected = own.isStranded ? own.offline.splice(0) : [...own.sent.splice(0), ...own.offline.splice(0)];
+  for (const sequence of rejected) settle(client, host, sequence, reason);
 }
 
 export function onStreamReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const line = own.stream!;
+  const link = own.stream!;
   if (own.status === 'greeting') {
     setTimer(client, host, TIMER.silence, own.options.socketTimeout);
-    if (line.greetings === 0) onInfo(client, host, reply);
-    else if (--line.greetings === 0) checkReadiness(client, host);
+    if (link.greetings === 0) onInfo(client, host, reply);
+    else if (--link.greetings === 0) checkReadiness(client, host);
     return;
   }
   const sequence = own.isStranded ? undefined : own.sent.shift();
@@ -148,7 +151,7 @@ export function onStreamReply(client: Client, host: Host, reply: Reply): void {
   }
   if (sequence !== undefined) settle(client, host, sequence, reply);
   else if (own.status === 'ending') {
-    closeLine(host, line);
+    closeLine(host, link);
     onStreamClosed(client, host, 'CLOSED');
   }
 }

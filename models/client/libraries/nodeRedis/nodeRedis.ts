@@ -1,7 +1,8 @@
 /**
- * node-redis 6.4, `createSentinel`. It surveys the cluster when it starts, when a sentinel that it listens to announces something,
- * and when a command fails: the first sentinel that answers says who the master is, and connections are made to match. A survey
- * that fails is repeated after a second. Commands wait for the end of a survey, and are sent again after a failure.
+ * The model of node-redis 6.4's `createSentinel`. It rediscovers the topology at start, on an event from the
+ * Sentinel it subscribes to, and when a command fails. The first Sentinel that answers reports the master and
+ * replicas, and the client adjusts its connections to match. A failed rediscovery is retried after a second.
+ * Commands wait until a rediscovery ends and are resent after a failure.
  */
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
@@ -22,42 +23,42 @@ import {
 } from './peers.ts';
 import { type Client, create, type NodeRedis, type Peer, TIMER, type Use } from './state.ts';
 
-/** Time from a survey that failed to the next. */
-const PAUSE_US = 1_000_000;
+/** The delay before a failed rediscovery is retried. */
+const REDISCOVERY_RETRY_US = 1_000_000;
 
-// --- Surveys ----------------------------------------------------------------------------------------------------
+// --- Rediscovery ------------------------------------------------------------------------------------------------
 
-/** One at a time; what is asked for during one makes it begin again. */
-function survey(client: Client, host: Host): void {
+/** Starts a rediscovery. If one is already running, it is repeated when it ends. */
+function rediscover(client: Client, host: Host): void {
   const { own } = client;
   if (own.survey !== null) {
     own.survey.again = true;
     return;
   }
   own.survey = { place: 0, replies: [], failures: 0, again: false, awaited: [] };
-  beginSurvey(client, host);
+  beginRediscovery(client, host);
 }
 
-function beginSurvey(client: Client, host: Host): void {
+function beginRediscovery(client: Client, host: Host): void {
   client.own.survey!.again = false;
   restoreSentinels(client.own);
   askSentinel(client, host, 0);
 }
 
-function restoreSentinels(own: NodeRedis): void {
-  if (own.sentinels.length === 0) own.sentinels = [...own.seeds];
+function restoreSentinels(state: NodeRedis): void {
+  if (state.sentinels.length === 0) state.sentinels = [...state.seeds];
 }
 
-function askSentinel(client: Client, host: Host, place: number): void {
+function askSentinel(client: Client, host: Host, sentinelIndex: number): void {
   const { own } = client;
-  const running = own.survey!;
-  const endpoint = own.sentinels[place];
+  const rediscovery = own.survey!;
+  const endpoint = own.sentinels[sentinelIndex];
   if (endpoint === undefined) {
-    surveyFailed(client, host);
+    onRediscoveryFailed(client, host);
     return;
   }
-  running.place = place;
-  running.replies.splice(0);
+  rediscovery.place = sentinelIndex;
+  rediscovery.replies.splice(0);
   createPeer(client, host, 'survey', endpoint);
 }
 
@@ -65,87 +66,95 @@ function askNextSentinel(client: Client, host: Host): void {
   askSentinel(client, host, client.own.survey!.place + 1);
 }
 
-const QUESTIONS = ['SENTINELS', 'MASTER', 'REPLICAS'];
+const SUBCOMMANDS = ['SENTINELS', 'MASTER', 'REPLICAS'];
 
-function putQuestions({ spec }: Client, host: Host, { line }: Peer): void {
-  for (const question of QUESTIONS) {
-    host.send(line!.connection, { kind: 'SENTINEL', words: [question, spec.masterName] });
+function sendQueries({ spec }: Client, host: Host, { line }: Peer): void {
+  for (const subcommand of SUBCOMMANDS) {
+    host.send(line!.connection, { kind: 'SENTINEL', words: [subcommand, spec.masterName] });
   }
 }
 
-function onSurveyReply(client: Client, host: Host, asked: Peer, reply: Message): void {
+function onRediscoveryReply(client: Client, host: Host, sentinel: Peer, reply: Message): void {
   const { replies } = client.own.survey!;
   replies.push(reply as Reply);
-  if (reply.kind !== 'error' && replies.length < QUESTIONS.length) return;
-  destroy(client, host, asked);
+  if (reply.kind !== 'error' && replies.length < SUBCOMMANDS.length) return;
+  destroy(client, host, sentinel);
   if (reply.kind === 'error') askNextSentinel(client, host);
-  else matchConnections(client, host, asked.endpoint);
+  else matchConnections(client, host, sentinel.endpoint);
 }
 
-const UNFIT = ['s_down', 'disconnected', 'failover_in_progress'];
+const UNUSABLE_FLAGS = ['s_down', 'disconnected', 'failover_in_progress'];
 
-/** A sentinel that does not hold the master for well is no help, and no other one is asked. */
-function matchConnections(client: Client, host: Host, asked: Endpoint): void {
+/**
+ * Adjusts the connections to a Sentinel's replies. If the Sentinel flags the master as down, disconnected or
+ * in failover, the rediscovery fails without asking another Sentinel.
+ */
+function matchConnections(client: Client, host: Host, sentinel: Endpoint): void {
   const { own } = client;
-  const running = own.survey!;
-  const [sentinels, described, replicas] = running.replies as [Reply, Reply, Reply];
-  const told = toldOf(described);
-  if (told === null || hasFlag(told, UNFIT)) {
-    surveyFailed(client, host);
+  const rediscovery = own.survey!;
+  const [sentinels, masterReply, replicas] = rediscovery.replies as [Reply, Reply, Reply];
+  const master = toldOf(masterReply);
+  if (master === null || hasFlag(master, UNUSABLE_FLAGS)) {
+    onRediscoveryFailed(client, host);
     return;
   }
-  running.awaited = [
-    ...matchListener(client, host, asked),
-    ...matchMasters(client, host, told.endpoint),
-    ...matchReplicas(client, host, endpointsOf(replicas, UNFIT)),
+  rediscovery.awaited = [
+    ...matchListener(client, host, sentinel),
+    ...matchMasters(client, host, master.endpoint),
+    ...matchReplicas(client, host, endpointsOf(replicas, UNUSABLE_FLAGS)),
   ];
-  const known = [...own.seeds, asked, ...endpointsOf(sentinels, UNFIT)];
-  own.sentinels = known.filter((each, index) => known.findIndex((other) => isSame(each, other)) === index);
-  if (running.awaited.length === 0) endSurvey(client, host);
+  const known = [...own.seeds, sentinel, ...endpointsOf(sentinels, UNUSABLE_FLAGS)];
+  own.sentinels = known.filter(
+    (each, position) => known.findIndex((other) => isSame(each, other)) === position,
+  );
+  if (rediscovery.awaited.length === 0) endRediscovery(client, host);
 }
 
-/** A survey ends when all that it has opened can be used. */
+/** Notes that a connection is ready. A rediscovery ends when all connections that it opened are ready. */
 function onUsable(client: Client, host: Host, peer: Peer): void {
-  const running = client.own.survey;
-  if (!running?.awaited.includes(peer)) return;
-  running.awaited = running.awaited.filter((other) => other !== peer);
-  if (running.awaited.length === 0) endSurvey(client, host);
+  const rediscovery = client.own.survey;
+  if (!rediscovery?.awaited.includes(peer)) return;
+  rediscovery.awaited = rediscovery.awaited.filter((other) => other !== peer);
+  if (rediscovery.awaited.length === 0) endRediscovery(client, host);
 }
 
-function endSurvey(client: Client, host: Host): void {
+function endRediscovery(client: Client, host: Host): void {
   const { own } = client;
   if (own.survey!.again) {
-    beginSurvey(client, host);
+    beginRediscovery(client, host);
     return;
   }
   own.survey = null;
-  const isUnderWay =
+  const isInFlight =
     client.subscription !== 0 || own.peers.some(({ sent }) => sent.includes(client.sequence));
-  if (client.isWriting && !isUnderWay) execute(client, host);
+  if (client.isWriting && !isInFlight) execute(client, host);
 }
 
-function surveyFailed(client: Client, host: Host): void {
+function onRediscoveryFailed(client: Client, host: Host): void {
   const { own } = client;
-  const running = own.survey!;
-  running.awaited = [];
-  if (++running.failures <= own.options.maxCommandRediscovers) {
-    setTimer(client, host, TIMER.pause, PAUSE_US);
+  const rediscovery = own.survey!;
+  rediscovery.awaited = [];
+  if (++rediscovery.failures <= own.options.maxCommandRediscovers) {
+    setTimer(client, host, TIMER.pause, REDISCOVERY_RETRY_US);
     return;
   }
   own.survey = null;
   if (client.isWriting) reject(client, host, 'NOMASTER');
 }
 
-// --- Announcements ----------------------------------------------------------------------------------------------
+// --- Sentinel events --------------------------------------------------------------------------------------------
 
-/** `+switch-master` is not among them: the name in the library lacks its plus. */
+/**
+ * The subscribed event patterns. They miss `+switch-master`, because the library's pattern lacks the plus
+ * sign.
+ */
 const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odown', '+slave-reconf-done'];
 
-function matchListener(client: Client, host: Host, asked: Endpoint): Peer[] {
+function matchListener(client: Client, host: Host, sentinel: Endpoint): Peer[] {
   const listener = client.own.peers.find(({ use }) => use === 'listener');
-  if (listener !== undefined && isSame(listener.endpoint, asked)) return [];
+  if (listener !== undefined && isSame(listener.endpoint, sentinel)) return [];
   if (listener !== undefined) destroy(client, host, listener);
-  return [createPeer(client, host, 'listener', asked)];
+  return [createPeer(client, host, 'listener', sentinel)];
 }
 
 function subscribe(_client: Client, host: Host, { line }: Peer): void {
@@ -153,51 +162,63 @@ function subscribe(_client: Client, host: Host, { line }: Peer): void {
 }
 
 function onListenerMessage(client: Client, host: Host, listener: Peer, message: Message): void {
-  if (message.kind === 'message') survey(client, host);
+  if (message.kind === 'message') rediscover(client, host);
   else onUsable(client, host, listener);
 }
 
-/** That sentinel is not asked any more until another one names it. */
-function listenerLost(client: Client, host: Host, { endpoint }: Peer): void {
+/**
+ * Removes the disconnected Sentinel from the list, until another Sentinel reports it, and starts a
+ * rediscovery.
+ */
+function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
   const { own } = client;
   own.sentinels = own.sentinels.filter((each) => !isSame(each, endpoint));
   restoreSentinels(own);
-  survey(client, host);
+  rediscover(client, host);
 }
 
 // --- Pools ------------------------------------------------------------------------------------------------------
 
-function readyAt(pool: readonly Peer[], at: Endpoint): number {
-  return pool.filter(({ status, endpoint }) => status === 'ready' && isSame(endpoint, at)).length;
+function countReady(pool: readonly Peer[], address: Endpoint): number {
+  return pool.filter(({ status, endpoint }) => status === 'ready' && isSame(endpoint, address)).length;
 }
 
-function createPeers(client: Client, host: Host, use: Use, at: Endpoint, length: number): Peer[] {
-  return Array.from({ length }, () => createPeer(client, host, use, at));
+function createPeers(client: Client, host: Host, purpose: Use, address: Endpoint, length: number): Peer[] {
+  return Array.from({ length }, () => createPeer(client, host, purpose, address));
 }
 
-function dismiss(client: Client, host: Host, peer: Peer): void {
+function closePeer(client: Client, host: Host, peer: Peer): void {
   destroy(client, host, peer);
   failCommand(client, host, peer, 'CLOSED');
 }
 
-/** The whole pool is replaced, unless one of it is connected to the master. */
+/** Replaces the whole master pool, unless one of its connections to `master` is ready. */
 function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
   const { own } = client;
-  if (readyAt(own.masters, master) > 0) return [];
-  for (const peer of own.masters) dismiss(client, host, peer);
+  if (countReady(own.masters, master) > 0) return [];
+  for (const peer of own.masters) closePeer(client, host, peer);
   own.masters = createPeers(client, host, 'master', master, own.options.masterPoolSize);
   return own.masters;
 }
 
-/** Right after a failover the old master is among those that are fit: all commands wait for it, writes too. */
-function matchReplicas(client: Client, host: Host, fit: readonly Endpoint[]): Peer[] {
+/**
+ * Adjusts the replica pool. Right after a failover the old master counts as a usable replica, so all
+ * commands, including writes, wait for the connection to it.
+ */
+function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]): Peer[] {
   const { own } = client;
   for (const peer of own.replicas) {
-    if (!fit.some((each) => isSame(each, peer.endpoint))) dismiss(client, host, peer);
+    if (!usable.some((each) => isSame(each, peer.endpoint))) closePeer(client, host, peer);
   }
   const kept = own.replicas.filter(({ status }) => status !== 'closed');
-  const added = fit.flatMap((at) =>
-    createPeers(client, host, 'replica', at, Math.max(0, own.options.replicaPoolSize - readyAt(kept, at))),
+  const added = usable.flatMap((address) =>
+    createPeers(
+      client,
+      host,
+      'replica',
+      address,
+      Math.max(0, own.options.replicaPoolSize - countReady(kept, address)),
+    ),
   );
   own.replicas = [...kept, ...added];
   return added;
@@ -205,7 +226,7 @@ function matchReplicas(client: Client, host: Host, fit: readonly Endpoint[]): Pe
 
 // --- Commands ---------------------------------------------------------------------------------------------------
 
-/** In turn; a command for the master keeps its place in the pool when it is sent again. */
+/** Picks a connection round-robin. A resent command for the master keeps its index in the pool. */
 function nextPeer({ own, task, sequence }: Client): Peer | 'NOREPLICA' | undefined {
   const { replicaPoolSize, masterPoolSize, reserveClient } = own.options;
   if (replicaPoolSize === 0 || task.command !== 'GET')
@@ -219,7 +240,7 @@ function execute(client: Client, host: Host): void {
   if (own.survey !== null) return;
   const peer = nextPeer(client);
   if (peer === 'NOREPLICA') reject(client, host, peer);
-  else if (peer?.status !== 'ready') survey(client, host);
+  else if (peer?.status !== 'ready') rediscover(client, host);
   else {
     sendCommand(client, host, peer);
     const { timeout, rejectInFlight } = own.options.commandOptions;
@@ -234,45 +255,51 @@ function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): vo
   else settle(client, host, sequence, reply as Reply);
 }
 
-/** What the master has not answered is sent again after a survey; a read from a replica just fails. */
-function failCommand(client: Client, host: Host, { use, sent }: Peer, why: OwnRefusal): void {
+/**
+ * Handles a command on a lost connection: one for the master is resent after a rediscovery, and a read from a
+ * replica fails.
+ */
+function failCommand(client: Client, host: Host, { use, sent }: Peer, reason: OwnRefusal): void {
   if (!sent.splice(0).includes(client.sequence) || !client.isWriting) return;
-  if (use === 'master') retry(client, host, why);
-  else reject(client, host, why);
+  if (use === 'master') retry(client, host, reason);
+  else reject(client, host, reason);
 }
 
-function retry(client: Client, host: Host, why: OwnRefusal | string): void {
+function retry(client: Client, host: Host, reason: OwnRefusal | string): void {
   stopTimer(client, TIMER.command);
-  if (++client.own.failures > client.own.options.maxCommandRediscovers) reject(client, host, why);
-  else survey(client, host);
+  if (++client.own.failures > client.own.options.maxCommandRediscovers) reject(client, host, reason);
+  else rediscover(client, host);
 }
 
-// --- What it hears ----------------------------------------------------------------------------------------------
+// --- Event handlers ---------------------------------------------------------------------------------------------
 
 interface Handlers {
   ready(client: Client, host: Host, peer: Peer): void;
   message(client: Client, host: Host, peer: Peer, message: Message): void;
-  lost(client: Client, host: Host, peer: Peer, why: OwnRefusal): void;
+  lost(client: Client, host: Host, peer: Peer, reason: OwnRefusal): void;
 }
 
-const SERVER: Handlers = { ready: onUsable, message: onReply, lost: failCommand };
+const SERVER_HANDLERS: Handlers = { ready: onUsable, message: onReply, lost: failCommand };
 
-const ON: Readonly<Record<Use, Handlers>> = {
-  survey: { ready: putQuestions, message: onSurveyReply, lost: askNextSentinel },
-  listener: { ready: subscribe, message: onListenerMessage, lost: listenerLost },
-  master: SERVER,
-  replica: SERVER,
+const HANDLERS: Readonly<Record<Use, Handlers>> = {
+  survey: { ready: sendQueries, message: onRediscoveryReply, lost: askNextSentinel },
+  listener: { ready: subscribe, message: onListenerMessage, lost: onListenerLost },
+  master: SERVER_HANDLERS,
+  replica: SERVER_HANDLERS,
 };
 
 function peerOf({ own }: Client, connection: ConnectionId): Peer | undefined {
   return own.peers.find(({ line }) => line?.connection === connection);
 }
 
-/** A survey does not wait for another attempt. */
-function lose(client: Client, host: Host, peer: Peer, why: OwnRefusal): void {
-  disconnect(client, host, peer, why === 'TIMEOUT' && peer.status !== 'connecting');
-  ON[peer.use].lost(client, host, peer, why);
-  if (client.own.survey?.awaited.includes(peer)) surveyFailed(client, host);
+/**
+ * Handles a lost connection. A rediscovery that is waiting for the connection fails without waiting for a
+ * reconnect.
+ */
+function onPeerLost(client: Client, host: Host, peer: Peer, reason: OwnRefusal): void {
+  disconnect(client, host, peer, reason === 'TIMEOUT' && peer.status !== 'connecting');
+  HANDLERS[peer.use].lost(client, host, peer, reason);
+  if (client.own.survey?.awaited.includes(peer)) onRediscoveryFailed(client, host);
 }
 
 export const nodeRedis: Library<NodeRedis> = {
@@ -280,8 +307,8 @@ export const nodeRedis: Library<NodeRedis> = {
   create,
 
   start(client, host) {
-    survey(client, host);
-    scanLater(client, host);
+    rediscover(client, host);
+    scheduleScan(client, host);
   },
 
   write(client, host) {
@@ -294,9 +321,9 @@ export const nodeRedis: Library<NodeRedis> = {
     if (peer !== undefined) onConnected(client, host, peer);
   },
 
-  lost(client, host, connection, why) {
+  lost(client, host, connection, reason) {
     const peer = peerOf(client, connection);
-    if (peer !== undefined) lose(client, host, peer, why);
+    if (peer !== undefined) onPeerLost(client, host, peer, reason);
   },
 
   receive(client, host, connection, message) {
@@ -304,9 +331,9 @@ export const nodeRedis: Library<NodeRedis> = {
     if (peer === undefined) return;
     noteActivity(client, host, peer);
     if (peer.status === 'greeting') {
-      if (onGreeted(client, host, peer)) ON[peer.use].ready(client, host, peer);
+      if (onGreeted(client, host, peer)) HANDLERS[peer.use].ready(client, host, peer);
     } else if (message.kind === 'message' || !takesPong(client, host, peer)) {
-      ON[peer.use].message(client, host, peer, message);
+      HANDLERS[peer.use].message(client, host, peer, message);
     }
   },
 
@@ -316,20 +343,21 @@ export const nodeRedis: Library<NodeRedis> = {
   },
 
   timers: [
-    beginSurvey,
+    beginRediscovery,
     (client, host) => {
-      const late = attendPeers(client, host);
-      if (late !== undefined) lose(client, host, late, late.line === null ? 'UNREACHABLE' : 'TIMEOUT');
+      const timedOut = attendPeers(client, host);
+      if (timedOut !== undefined)
+        onPeerLost(client, host, timedOut, timedOut.line === null ? 'UNREACHABLE' : 'TIMEOUT');
     },
     (client, host) => settle(client, host, client.sequence, 'TIMEOUT'),
     (client, host) => {
-      survey(client, host);
-      scanLater(client, host);
+      rediscover(client, host);
+      scheduleScan(client, host);
     },
   ],
 };
 
-function scanLater(client: Client, host: Host): void {
+function scheduleScan(client: Client, host: Host): void {
   const { scanInterval } = client.own.options;
   setTimer(client, host, TIMER.scan, scanInterval || null);
 }

@@ -1,4 +1,4 @@
-/** The options of `createSentinel`, and their defaults. */
+/** The options of node-redis's `createSentinel`, and their defaults. */
 import { delay } from '../delays.ts';
 import { count, flag, inert, milliseconds, wholeWithin } from '../options.ts';
 
@@ -22,19 +22,18 @@ const CLIENT = {
   RESP: inert,
 };
 
-/** Each connection of a pool is played. */
-const LARGEST_POOL = 1000;
+/** The largest pool size accepted, because every connection of a pool is simulated. */
+const MAX_POOL_SIZE = 1000;
 
-/** What `createSentinel` takes. */
 export const OPTIONS = {
   maxCommandRediscovers: count(16),
   scanInterval: milliseconds(0),
   commandOptions: { timeout: milliseconds(5000), rejectInFlight: flag(false) },
   nodeClientOptions: CLIENT,
   sentinelClientOptions: CLIENT,
-  masterPoolSize: wholeWithin(1, LARGEST_POOL, count(1)),
-  /** More than 0: commands that only read go to replicas. */
-  replicaPoolSize: wholeWithin(0, LARGEST_POOL, count(0)),
+  masterPoolSize: wholeWithin(1, MAX_POOL_SIZE, count(1)),
+  /** If greater than 0, read-only commands go to replicas. */
+  replicaPoolSize: wholeWithin(0, MAX_POOL_SIZE, count(0)),
   reserveClient: flag(false),
   passthroughClientErrorEvents: inert,
   RESP: inert,

@@ -1,4 +1,7 @@
-/** The client objects of node-redis, one for each connection, to servers and sentinels alike: how they connect, time out, ping and try again. */
+/**
+ * The inner client objects of node-redis, one per connection to a server or Sentinel: connecting, timeouts,
+ * pings and reconnects.
+ */
 import type { Host } from '../../../process.ts';
 import { drawFrom, drawUint32 } from '../../../random.ts';
 import {
@@ -17,29 +20,37 @@ import { nodeKeepAlive } from '../keepAlive.ts';
 import { RECONNECT } from './options.ts';
 import { type Client, type Peer, TIMER, type Use } from './state.ts';
 
-/** What it computes for a client object. */
-const CREATION_US = 1500;
-/** For another server than the last one was for it needs a class of its own; some of them cost a collection of garbage. */
-const CLASS_US = { min: 24_000, max: 66_000 };
-/** Node's helper threads compile and collect garbage for so much of that time again. */
-const HELPERS = 0.6;
-/** Among the numbers of commands. */
+/** CPU time to create a client object. */
+const CLIENT_CREATION_CPU_US = 1500;
+/**
+ * Extra CPU time when a client object is for a different address than the previous one: node-redis then
+ * builds a new class, which sometimes triggers a garbage collection.
+ */
+const CLASS_CREATION_CPU_US = { min: 24_000, max: 66_000 };
+/**
+ * The work of Node.js's helper threads (compilation, garbage collection), as a fraction of the main thread's
+ * CPU time.
+ */
+const HELPER_THREAD_SHARE = 0.6;
+/** Marks a PING in a peer's list of sent sequence numbers. */
 const PING = -1;
 
-const isSentinel = (use: Use) => use === 'survey' || use === 'listener';
+const isSentinel = (purpose: Use) => purpose === 'survey' || purpose === 'listener';
 
 function optionsOf({ own: { options } }: Client, { use }: Peer) {
   return isSentinel(use) ? options.sentinelClientOptions : options.nodeClientOptions;
 }
 
-export function createPeer(client: Client, host: Host, use: Use, endpoint: Endpoint): Peer {
+export function createPeer(client: Client, host: Host, purpose: Use, endpoint: Endpoint): Peer {
   const { own } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
-  const workUs = CREATION_US + (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_US));
-  compute(client, host, workUs + helpersCostUs(client, workUs * HELPERS));
+  const workUs =
+    CLIENT_CREATION_CPU_US +
+    (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_CREATION_CPU_US));
+  compute(client, host, workUs + helpersCostUs(client, workUs * HELPER_THREAD_SHARE));
   own.preparedFor = address;
   const peer: Peer = {
-    use,
+    use: purpose,
     endpoint,
     address,
     line: null,
@@ -54,7 +65,7 @@ export function createPeer(client: Client, host: Host, use: Use, endpoint: Endpo
   return peer;
 }
 
-/** One timer serves them all. */
+/** Sets the timer that all peers share to their earliest deadline. */
 function resetTimer({ own, timers }: Client): void {
   let nextUs = NEVER;
   for (const { dueUs, pingUs } of own.peers) nextUs = Math.min(nextUs, dueUs, pingUs);
@@ -69,14 +80,17 @@ function connect(client: Client, host: Host, peer: Peer): void {
   resetTimer(client);
 }
 
-/** `connectTimeout` ends here: the kernel of a hung server accepts, and only `socketTimeout` limits the wait for its greeting. */
+/**
+ * Starts the handshake. `connectTimeout` ends here: the kernel of a paused server still accepts connections,
+ * and only `socketTimeout` limits the handshake.
+ */
 export function onConnected(client: Client, host: Host, peer: Peer): void {
   peer.status = 'greeting';
   greet(host, peer.line!, isSentinel(peer.use) ? client.spec.sentinels[0]! : client.spec);
   noteActivity(client, host, peer);
 }
 
-/** `socketTimeout` begins anew with whatever comes or goes. */
+/** Restarts `socketTimeout`, as any sent or received data does. */
 export function noteActivity(client: Client, host: Host, peer: Peer): void {
   const dueUs = firesAtUs(client, host, optionsOf(client, peer).socket.socketTimeout || null);
   if (dueUs === peer.dueUs) return;
@@ -84,25 +98,28 @@ export function noteActivity(client: Client, host: Host, peer: Peer): void {
   resetTimer(client);
 }
 
-/** True: that was the last answer to its greeting. */
+/** Counts a handshake reply. Returns true if it was the last one and the peer is ready. */
 export function onGreeted(client: Client, host: Host, peer: Peer): boolean {
   if (--peer.line!.greetings > 0) return false;
   peer.status = 'ready';
   peer.reconnects = 0;
-  pingLater(client, host, peer);
+  schedulePing(client, host, peer);
   return true;
 }
 
-function pingLater(client: Client, host: Host, peer: Peer): void {
+function schedulePing(client: Client, host: Host, peer: Peer): void {
   peer.pingUs = firesAtUs(client, host, optionsOf(client, peer).pingInterval || null);
   resetTimer(client);
 }
 
-/** Takes the reply that has come if it is that to a PING; the next one waits for it. A survey is over before its PING is answered. */
+/**
+ * Returns true if the received reply belongs to a PING, and then schedules the next PING. A rediscovery
+ * connection is closed before its PING is answered.
+ */
 export function takesPong(client: Client, host: Host, peer: Peer): boolean {
   if (peer.sent[0] !== PING || peer.use === 'survey') return false;
   peer.sent.shift();
-  pingLater(client, host, peer);
+  schedulePing(client, host, peer);
   return true;
 }
 
@@ -113,7 +130,9 @@ export function sendCommand(client: Client, host: Host, peer: Peer): void {
   noteActivity(client, host, peer);
 }
 
-/** Pings and connects where that is due; gives the first one whose time has run out. */
+/**
+ * Sends the PINGs and starts the reconnects that are due. Returns the first peer that has timed out, if any.
+ */
 export function attendPeers(client: Client, host: Host): Peer | undefined {
   const { peers } = client.own;
   for (const peer of peers) {
@@ -128,17 +147,20 @@ export function attendPeers(client: Client, host: Host): Peer | undefined {
   return peers.find(({ dueUs }) => dueUs <= host.nowUs);
 }
 
-/** One to a server tries again by itself; after `socketTimeout` only when it is told how. */
-export function disconnect(client: Client, host: Host, peer: Peer, isSilent: boolean): void {
+/**
+ * Closes a peer's connection. A server peer reconnects by itself, but after `socketTimeout` only with a
+ * custom `reconnectStrategy`. A Sentinel peer never reconnects.
+ */
+export function disconnect(client: Client, host: Host, peer: Peer, isSocketTimeout: boolean): void {
   const { reconnectStrategy } = optionsOf(client, peer).socket;
-  const givesUp = isSentinel(peer.use) || (isSilent && reconnectStrategy === RECONNECT);
+  const givesUp = isSentinel(peer.use) || (isSocketTimeout && reconnectStrategy === RECONNECT);
   const random = () => drawUint32(client.luck) / 0x100000000;
   const waitUs = givesUp ? null : delayUs(reconnectStrategy, peer.reconnects++, random);
   if (waitUs === null) {
     destroy(client, host, peer);
     return;
   }
-  hangUp(host, peer);
+  closeSocket(host, peer);
   if (peer.status === 'ready') {
     connect(client, host, peer);
     return;
@@ -149,13 +171,13 @@ export function disconnect(client: Client, host: Host, peer: Peer, isSilent: boo
 }
 
 export function destroy(client: Client, host: Host, peer: Peer): void {
-  hangUp(host, peer);
+  closeSocket(host, peer);
   peer.status = 'closed';
   client.own.peers = client.own.peers.filter((other) => other !== peer);
   resetTimer(client);
 }
 
-function hangUp(host: Host, peer: Peer): void {
+function closeSocket(host: Host, peer: Peer): void {
   closeLine(host, peer.line);
   peer.line = null;
   peer.pingUs = NEVER;

@@ -1,66 +1,69 @@
-/** What a client of node-redis remembers. */
+/** The state of a node-redis Sentinel client. */
 import type { Reply } from '../../../commands.ts';
 import type { Application, ApplicationSpec, Endpoint, Line } from '../application.ts';
 import { type OptionsOf, optionsInForce } from '../options.ts';
 import { OPTIONS } from './options.ts';
 
 export const TIMER = {
-  /** The next survey after one that failed. */
+  /** The retry of a failed rediscovery. */
   pause: 0,
-  /** What is due first on some connection. */
+  /** The earliest deadline of any connection. */
   peers: 1,
   command: 2,
   scan: 3,
 } as const;
 
-/** `survey`: the sentinel that is asked; `listener`: the one whose announcements are heard. */
+/**
+ * The purpose of a connection. `survey`: querying a Sentinel during a rediscovery. `listener`: subscribed to
+ * a Sentinel's events.
+ */
 export type Use = 'survey' | 'listener' | 'master' | 'replica';
 
-/** A client object, which keeps its address while it reconnects. */
+/** An inner client object of node-redis: one connection, which keeps its address across reconnects. */
 export interface Peer {
   readonly use: Use;
   readonly endpoint: Endpoint;
   /** `host:port`. */
   readonly address: string;
   line: Line | null;
-  /** `away`: it will connect again; `closed`: never. */
+  /** `greeting`: in the handshake. `away`: waiting to reconnect. `closed`: closed permanently. */
   status: 'connecting' | 'greeting' | 'ready' | 'away' | 'closed';
   reconnects: number;
-  /** Numbers of the commands that it has not answered, oldest first. */
+  /** Sequence numbers of the unanswered commands, oldest first. */
   readonly sent: number[];
-  /** The end of `connectTimeout`, of `socketTimeout`, or of the time that it is away. */
+  /** When `connectTimeout` or `socketTimeout` expires, or when the next reconnect starts. */
   dueUs: number;
   pingUs: number;
 }
 
-/** A survey of the cluster. */
+/** A running rediscovery of the topology. */
 export interface Survey {
-  /** The place of the sentinel that is asked. */
+  /** The index of the queried Sentinel. */
   place: number;
   readonly replies: Reply[];
-  /** So many have failed in a row. */
+  /** The number of consecutive failed attempts. */
   failures: number;
-  /** Something was announced meanwhile: one more is due. */
+  /** True if another rediscovery was requested while this one was running. */
   again: boolean;
-  /** The connections that it found missing, while they are being made. */
+  /** Connections that this rediscovery opened and that are not ready yet. */
   awaited: Peer[];
 }
 
 export interface NodeRedis {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly seeds: readonly Endpoint[];
-  /** What the last client object was made for. */
+  /** The `host:port` of the most recently created client object. */
   preparedFor: string;
   sentinels: Endpoint[];
   survey: Survey | null;
-  /** All that are not closed. */
+  /** All peers that are not closed. */
   peers: Peer[];
-  /** The pools, in which a closed one keeps its place until a survey replaces it. */
+  /** The master and replica pools. A closed peer keeps its index until a rediscovery replaces it. */
   masters: Peer[];
   replicas: Peer[];
-  /** Whose turn it is among the replicas. */
+  /** The round-robin index into `replicas`. */
   turn: number;
-  /** How often the command under way was sent in vain. */
+  /** The number of failed attempts of the current command. */
   failures: number;
 }
 

@@ -1,4 +1,4 @@
-/** The keywords of redis-py, and their defaults. */
+/** The keyword arguments of redis-py, and their defaults. */
 import type { KeepAlive } from '../../../process.ts';
 import { count, flag, inert, type OptionsOf, seconds, wholeWithin, words } from '../options.ts';
 import { retry } from './retry.ts';
@@ -7,7 +7,7 @@ const SOCKET = {
   socket_timeout: seconds(null),
   socket_connect_timeout: seconds(null),
   socket_keepalive: flag(false),
-  /** Limits and defaults are those of Linux. */
+  /** The limits and defaults are those of Linux. */
   socket_keepalive_options: {
     TCP_KEEPIDLE: wholeWithin(1, 32_767, seconds(7200)),
     TCP_KEEPINTVL: wholeWithin(1, 32_767, seconds(75)),
@@ -19,7 +19,7 @@ const CONNECTION = {
   ...SOCKET,
   retry_on_timeout: flag(false),
   retry_on_error: words(['ConnectionError', 'TimeoutError']),
-  /** Counts only beside one of these two. */
+  /** Takes effect only together with `retry_on_timeout` or `retry_on_error`. */
   retry,
   db: inert,
   client_name: inert,
@@ -29,7 +29,7 @@ const CONNECTION = {
   max_connections: inert,
 };
 
-/** What `Sentinel()`, `master_for()` and `slave_for()` are called with, by keyword. */
+/** The keyword arguments of `Sentinel()`, `master_for()` and `slave_for()`. */
 export const OPTIONS = {
   sentinel: { ...CONNECTION, min_other_sentinels: count(0), sentinel_kwargs: SOCKET },
   master_for: CONNECTION,

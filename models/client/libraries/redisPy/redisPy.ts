@@ -1,7 +1,7 @@
 /**
- * redis-py 4.3. Every call blocks: on the way to the master it asks the sentinels one after the other, each over a connection that
- * stays open, and waits as long as `socket_timeout` lets it, which is for ever by default. What fails is raised; the next call
- * looks for the master anew.
+ * The model of redis-py 4.3. Every call blocks. To find the master it asks the Sentinels in order, each over
+ * a persistent connection, and waits up to `socket_timeout`, which is unlimited by default. A failure raises
+ * an exception, and the next call looks up the master again.
  */
 import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
@@ -33,53 +33,56 @@ const TIMER = { blocked: 0, backoff: 1 } as const;
 
 interface Sentinel {
   readonly address: SentinelAddress;
-  /** Null: to be made. */
+  /** Null if not connected. */
   line: Line | null;
 }
 
-interface RedisPy {
+interface RedisPyState {
   readonly toSentinels: TimeOuts;
   readonly toMaster: TimeOuts;
   readonly fewestOthers: number;
-  /** How often a failed step is tried again, and after which failures a command is. */
+  /** The retry policy for a failed step, and the exception names after which a command is retried. */
   readonly retry: Retry;
   readonly retriedAfter: readonly string[];
-  /** The one that last named the master comes first. */
+  /** The Sentinel that last reported the master comes first. */
   readonly sentinels: Sentinel[];
-  /** What the call that blocks waits for. */
+  /** What the blocking call is waiting for. */
   step: 'nothing' | 'sentinel' | 'master' | 'reply';
-  /** The place of the sentinel that is asked. */
+  /** The index of the queried Sentinel. */
   asked: number;
-  /** Whoever reads is content with the master when no sentinel knows a replica. */
+  /** The role being looked up. A reader falls back to the master if no Sentinel reports a replica. */
   seeks: 'master' | 'replica';
-  /** Replicas that are still to be tried, and how many were chosen so far. */
+  /** The replicas still to try, and the round-robin index of the last first choice (-1 initially). */
   replicas: Endpoint[];
   turn: number;
   master: Line | null;
-  /** Whom it connects to after a backoff; null: it asks first. */
+  /** The address to connect to after a backoff. Null if the Sentinels are asked first. */
   retriesAt: Endpoint | null;
-  /** Failures so far of this connection attempt, of the whole way to the master, and of this command. */
+  /** Failure counts of the current connection attempt, the current master lookup and the current command. */
   connectFailures: number;
   searchFailures: number;
   commandFailures: number;
 }
 
-type Client = Application<RedisPy>;
+type Client = Application<RedisPyState>;
 
-/** What `Sentinel()` gets holds for the connections to sentinels and, unless `master_for()` says otherwise, to the master. */
-function create({ options, sentinels, task }: ApplicationSpec): RedisPy {
-  const written = (options ?? {}) as Readonly<Record<keyof typeof OPTIONS, object | undefined>>;
+/**
+ * Creates the state. The arguments of `Sentinel()` apply to Sentinel connections and, unless `master_for()`
+ * overrides them, to the master.
+ */
+function createState({ options, sentinels, task }: ApplicationSpec): RedisPyState {
+  const given = (options ?? {}) as Readonly<Record<keyof typeof OPTIONS, object | undefined>>;
   const { sentinel, master_for } = optionsInForce(OPTIONS, {
-    sentinel: written.sentinel,
-    master_for: { ...written.sentinel, ...(task.command === 'GET' ? written.slave_for : written.master_for) },
+    sentinel: given.sentinel,
+    master_for: { ...given.sentinel, ...(task.command === 'GET' ? given.slave_for : given.master_for) },
   });
-  const ownWay = written.sentinel !== undefined && 'sentinel_kwargs' in written.sentinel;
+  const hasSentinelKwargs = given.sentinel !== undefined && 'sentinel_kwargs' in given.sentinel;
   const retriedAfter = [
     ...master_for.retry_on_error,
     ...(master_for.retry_on_timeout ? ['TimeoutError'] : []),
   ];
   return {
-    toSentinels: timeOuts(ownWay ? sentinel.sentinel_kwargs : sentinel),
+    toSentinels: timeOuts(hasSentinelKwargs ? sentinel.sentinel_kwargs : sentinel),
     toMaster: timeOuts(master_for),
     fewestOthers: sentinel.min_other_sentinels,
     retry: retriedAfter.length > 0 ? master_for.retry : NO_RETRY,
@@ -98,47 +101,47 @@ function create({ options, sentinels, task }: ApplicationSpec): RedisPy {
   };
 }
 
-function block(client: Client, host: Host, step: RedisPy['step'], timeOutUs: number | null): void {
+function block(client: Client, host: Host, step: RedisPyState['step'], timeoutUs: number | null): void {
   client.own.step = step;
-  setTimer(client, host, TIMER.blocked, timeOutUs);
+  setTimer(client, host, TIMER.blocked, timeoutUs);
 }
 
-// --- Who is the master? -----------------------------------------------------------------------------------------
+// --- Master lookup ----------------------------------------------------------------------------------------------
 
-function search(client: Client, host: Host): void {
+function startLookup(client: Client, host: Host): void {
   client.own.connectFailures = 0;
   client.own.seeks = client.task.command === 'GET' ? 'replica' : 'master';
-  ask(client, host, 0);
+  askSentinel(client, host, 0);
 }
 
-function ask(client: Client, host: Host, place: number): void {
+function askSentinel(client: Client, host: Host, index: number): void {
   const { own } = client;
-  const sentinel = own.sentinels[place];
+  const sentinel = own.sentinels[index];
   if (sentinel === undefined && own.seeks === 'replica') {
     own.seeks = 'master';
-    ask(client, host, 0);
+    askSentinel(client, host, 0);
     return;
   }
   if (sentinel === undefined) {
-    searchFailed(client, host, 'NOMASTER');
+    onLookupFailed(client, host, 'NOMASTER');
     return;
   }
-  own.asked = place;
+  own.asked = index;
   if (sentinel.line !== null) {
-    question(client, host, sentinel.line);
+    sendQuery(client, host, sentinel.line);
     return;
   }
   sentinel.line = openLine(host, sentinel.address, own.toSentinels.keepAlive);
-  if (sentinel.line === null) ask(client, host, place + 1);
+  if (sentinel.line === null) askSentinel(client, host, index + 1);
   else block(client, host, 'sentinel', own.toSentinels.connectUs);
 }
 
-/** What it computes for each sentinel that it asks. */
-const QUESTION_US = 300;
+/** CPU time for each Sentinel query. */
+const SENTINEL_QUERY_CPU_US = 300;
 
-function question(client: Client, host: Host, { connection }: Line): void {
+function sendQuery(client: Client, host: Host, { connection }: Line): void {
   const { own, spec } = client;
-  compute(client, host, QUESTION_US);
+  compute(client, host, SENTINEL_QUERY_CPU_US);
   host.send(connection, {
     kind: 'SENTINEL',
     words: own.seeks === 'master' ? ['MASTERS'] : ['REPLICAS', spec.masterName],
@@ -151,10 +154,10 @@ function skipSentinel(client: Client, host: Host): void {
   const sentinel = own.sentinels[own.asked]!;
   closeLine(host, sentinel.line);
   sentinel.line = null;
-  ask(client, host, own.asked + 1);
+  askSentinel(client, host, own.asked + 1);
 }
 
-const DOWN = ['s_down', 'o_down'];
+const DOWN_FLAGS = ['s_down', 'o_down'];
 
 function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
@@ -164,12 +167,12 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   else onReplicas(client, host, reply);
 }
 
-/** In turn, the first one at random. */
+/** Picks replicas round-robin, starting at a random one. */
 function onReplicas(client: Client, host: Host, reply: Reply): void {
   const { own } = client;
-  const known = endpointsOf(reply, DOWN);
+  const known = endpointsOf(reply, DOWN_FLAGS);
   if (known.length === 0) {
-    ask(client, host, own.asked + 1);
+    askSentinel(client, host, own.asked + 1);
     return;
   }
   own.turn = own.turn < 0 ? drawBelow(client.luck, known.length) : (own.turn + 1) % known.length;
@@ -180,58 +183,60 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
 function onMasters(client: Client, host: Host, reply: Reply): void {
   const { own, spec } = client;
   const sentinel = own.sentinels[own.asked]!;
-  const told = allTold(reply).find(({ name }) => name === spec.masterName);
-  if (told === undefined || hasFlag(told, DOWN) || told.otherSentinels < own.fewestOthers) {
-    ask(client, host, own.asked + 1);
+  const master = allTold(reply).find(({ name }) => name === spec.masterName);
+  if (master === undefined || hasFlag(master, DOWN_FLAGS) || master.otherSentinels < own.fewestOthers) {
+    askSentinel(client, host, own.asked + 1);
     return;
   }
   own.sentinels[own.asked] = own.sentinels[0]!;
   own.sentinels[0] = sentinel;
-  connectTo(client, host, told.endpoint);
+  connectTo(client, host, master.endpoint);
 }
 
-// --- The master -------------------------------------------------------------------------------------------------
+// --- The connection to the master -------------------------------------------------------------------------------
 
 function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
   own.master = openLine(host, endpoint, own.toMaster.keepAlive);
-  if (own.master === null) searchFailed(client, host, 'UNREACHABLE');
+  if (own.master === null) onLookupFailed(client, host, 'UNREACHABLE');
   else block(client, host, 'master', own.toMaster.connectUs);
 }
 
-/** An attempt that took too long is repeated at the same address first. */
-function connectFailed(client: Client, host: Host, why: OwnRefusal): void {
+/** Handles a failed connection attempt. After a timeout, the same address is retried first. */
+function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
   const { own } = client;
   const { endpoint } = own.master!;
-  drop(client, host);
-  const next = why === 'TIMEOUT' ? undefined : own.replicas.shift();
+  dropConnection(client, host);
+  const next = reason === 'TIMEOUT' ? undefined : own.replicas.shift();
   if (next !== undefined) connectTo(client, host, next);
-  else if (why === 'TIMEOUT' && ++own.connectFailures <= own.retry.retries)
+  else if (reason === 'TIMEOUT' && ++own.connectFailures <= own.retry.retries)
     backOff(client, host, own.connectFailures, endpoint);
-  else searchFailed(client, host, why);
+  else onLookupFailed(client, host, reason);
 }
 
-/** The search for a command that is sent again is a part of that attempt. */
-function searchFailed(client: Client, host: Host, why: OwnRefusal): void {
+/** Handles a failed master lookup. During a command retry, it counts as a failure of that retry. */
+function onLookupFailed(client: Client, host: Host, reason: OwnRefusal): void {
   const { own } = client;
   if (++own.searchFailures <= own.retry.retries) backOff(client, host, own.searchFailures, null);
-  else if (own.commandFailures > 0) commandFailed(client, host, why);
-  else raise(client, host, why);
+  else if (own.commandFailures > 0) onCommandFailed(client, host, reason);
+  else raise(client, host, reason);
 }
 
-/** Without a backoff, too, no attempt follows another at once. */
-const RAISING_US = 50;
+/**
+ * The minimum delay between two attempts, even without a backoff: the time to raise and catch the exception.
+ */
+const MIN_RETRY_DELAY_US = 50;
 
-function backOff(client: Client, host: Host, failures: number, retriesAt: Endpoint | null): void {
+function backOff(client: Client, host: Host, failures: number, retryAddress: Endpoint | null): void {
   const sleepUs = backoffUs(client.own.retry, failures, client.luck);
-  client.own.retriesAt = retriesAt;
+  client.own.retriesAt = retryAddress;
   block(client, host, 'nothing', null);
-  setTimer(client, host, TIMER.backoff, Math.max(RAISING_US, sleepUs));
+  setTimer(client, host, TIMER.backoff, Math.max(MIN_RETRY_DELAY_US, sleepUs));
 }
 
 function tryAgain(client: Client, host: Host): void {
   const { retriesAt } = client.own;
-  if (retriesAt === null) search(client, host);
+  if (retriesAt === null) startLookup(client, host);
   else connectTo(client, host, retriesAt);
 }
 
@@ -242,14 +247,16 @@ function send(client: Client, host: Host): void {
 }
 
 function onConnected(client: Client, host: Host): void {
-  const line = client.own.master!;
+  const link = client.own.master!;
   const { user, password } = client.spec;
-  client.connectedTo = `${line.endpoint.host}:${line.endpoint.port}`;
-  line.greetings = authenticate(host, line.connection, password, user);
+  client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
+  link.greetings = authenticate(host, link.connection, password, user);
   send(client, host);
 }
 
-/** What ends the connection, and the library's own word for it, as `retry_on_error` takes it. */
+/**
+ * The errors that close the connection, each with its redis-py exception name as used in `retry_on_error`.
+ */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   TIMEOUT: 'TimeoutError',
   NOMASTER: 'ConnectionError',
@@ -262,21 +269,21 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   WRONGPASS: 'ConnectionError',
 };
 
-function commandFailed(client: Client, host: Host, why: OwnRefusal | string): void {
+function onCommandFailed(client: Client, host: Host, reason: OwnRefusal | string): void {
   const { own } = client;
-  drop(client, host);
-  if (own.retriedAfter.includes(EXCEPTIONS[why]!) && ++own.commandFailures <= own.retry.retries) {
+  dropConnection(client, host);
+  if (own.retriedAfter.includes(EXCEPTIONS[reason]!) && ++own.commandFailures <= own.retry.retries) {
     own.searchFailures = 0;
     backOff(client, host, own.commandFailures, null);
   } else {
-    raise(client, host, why);
+    raise(client, host, reason);
   }
 }
 
 function onReply(client: Client, host: Host, reply: Reply): void {
-  const line = client.own.master!;
-  if (line.greetings > 0) {
-    line.greetings--;
+  const link = client.own.master!;
+  if (link.greetings > 0) {
+    link.greetings--;
     return;
   }
   if (reply.kind !== 'error') {
@@ -285,65 +292,65 @@ function onReply(client: Client, host: Host, reply: Reply): void {
     return;
   }
   const kind = errorKind(reply.text);
-  if (kind in EXCEPTIONS) commandFailed(client, host, kind);
+  if (kind in EXCEPTIONS) onCommandFailed(client, host, kind);
   else raise(client, host, kind);
 }
 
-function drop(client: Client, host: Host): void {
+function dropConnection(client: Client, host: Host): void {
   closeLine(host, client.own.master);
   client.own.master = null;
 }
 
-function raise(client: Client, host: Host, why: OwnRefusal | string): void {
+function raise(client: Client, host: Host, reason: OwnRefusal | string): void {
   block(client, host, 'nothing', null);
-  reject(client, host, why);
+  reject(client, host, reason);
 }
 
-// --- What it hears ----------------------------------------------------------------------------------------------
+// --- Event handlers ---------------------------------------------------------------------------------------------
 
-function stepFailed(client: Client, host: Host, why: OwnRefusal): void {
+function onStepFailed(client: Client, host: Host, reason: OwnRefusal): void {
   stopTimer(client, TIMER.blocked);
   if (client.own.step === 'sentinel') skipSentinel(client, host);
-  else if (client.own.step === 'master') connectFailed(client, host, why);
-  else commandFailed(client, host, why);
+  else if (client.own.step === 'master') onConnectFailed(client, host, reason);
+  else onCommandFailed(client, host, reason);
 }
 
-/** Whom the call that blocks waits for. */
-function awaited({ step, sentinels, asked, master }: RedisPy): ConnectionId {
+/** Returns the connection that the blocking call is waiting on; 0 if there is none. */
+function awaitedConnection({ step, sentinels, asked, master }: RedisPyState): ConnectionId {
   if (step === 'nothing') return 0;
   return (step === 'sentinel' ? sentinels[asked]!.line : master)!.connection;
 }
 
-export const redisPy: Library<RedisPy> = {
+export const redisPy: Library<RedisPyState> = {
   versions: { '4.3': OPTIONS },
-  create,
+  create: createState,
   start() {},
 
   write(client, host) {
     const { own } = client;
     own.searchFailures = 0;
     own.commandFailures = 0;
-    if (own.master === null) search(client, host);
+    if (own.master === null) startLookup(client, host);
     else send(client, host);
   },
 
   connected(client, host, connection) {
     const { own } = client;
-    if (awaited(own) !== connection) return;
+    if (awaitedConnection(own) !== connection) return;
     if (own.step === 'master') {
       onConnected(client, host);
       return;
     }
     const { address, line } = own.sentinels[own.asked]!;
     line!.greetings = authenticate(host, connection, address.password, address.user);
-    question(client, host, line!);
+    sendQuery(client, host, line!);
   },
 
-  /** An idle connection that has ended is found out before its next use. */
-  lost(client, host, connection, why) {
+  /** redis-py detects a closed idle connection before its next use, so no command fails. */
+  lost(client, host, connection, reason) {
     const { own } = client;
-    if (awaited(own) === connection) {
-      stepFailed(client, host, why);
+    if (awaitedConnection(own) === connection) {
+      onStepFailed(client, host, reason);
       return;
     }
     if (own.master?.connection === connection) own.master = null;
@@ -352,13 +359,13 @@ export const redisPy: Library<RedisPy> = {
 
   receive(client, host, connection, message) {
     const { own } = client;
-    if (awaited(own) !== connection) return;
+    if (awaitedConnection(own) !== connection) return;
     if (own.step === 'sentinel') onSentinelReply(client, host, message as Reply);
     else onReply(client, host, message as Reply);
   },
 
-  /** `listen()` waits for the next message as any call waits for its reply. */
+  /** `listen()` waits for the next message with the same timeout as any other reply. */
   listened: (client, host) => block(client, host, 'reply', client.own.toMaster.replyUs),
 
-  timers: [(client, host) => stepFailed(client, host, 'TIMEOUT'), tryAgain],
+  timers: [(client, host) => onStepFailed(client, host, 'TIMEOUT'), tryAgain],
 };

@@ -1,13 +1,16 @@
-/** `retry=Retry(ExponentialBackoff(cap=2, base=0.1), 5)`, as Python has it: how often redis-py tries again, and how long it sleeps before. */
+/**
+ * Parses redis-py's `retry` argument from Python syntax, such as `Retry(ExponentialBackoff(cap=2, base=0.1),
+ * 5)`, and computes its backoff.
+ */
 import { drawBelow, type RandomStream } from '../../../random.ts';
 import type { Option } from '../options.ts';
 
 export interface Retry {
   readonly retries: number;
-  /** A sleep is this, doubled for each failure, up to the cap. */
+  /** The backoff is `baseUs`, doubled for each failure, up to `capUs`. */
   readonly baseUs: number;
   readonly capUs: number;
-  /** The share of it that is left to chance. */
+  /** The fraction of the backoff that is random. */
   readonly jitter: number;
 }
 
@@ -28,14 +31,14 @@ export const retry: Option<Retry> = {
   expected: `'Retry(backoff, retries)' in quotes, with one of ${Object.entries(BACKOFFS)
     .map(([name, { takes }]) => `${name}(${takes.join(', ')})`)
     .join(', ')}`,
-  read(written) {
-    const [, name = '', inner = '', count] = CALL.exec(String(written).replaceAll(/\s/g, '')) ?? [];
+  read(input) {
+    const [, name = '', inner = '', count] = CALL.exec(String(input).replaceAll(/\s/g, '')) ?? [];
     const given = inner.split(',').filter((text) => text !== '');
     const backoff = BACKOFFS[name];
     if (backoff?.takes.length !== given.length) return null;
-    const [capUs = 0, baseUs = capUs] = backoff.takes.map((keyword, place) => {
+    const [capUs = 0, baseUs = capUs] = backoff.takes.map((keyword, index) => {
       const named = given.find((text) => text.startsWith(`${keyword}=`))?.slice(keyword.length + 1);
-      return Math.round(1_000_000 * Number(named ?? given[place]));
+      return Math.round(1_000_000 * Number(named ?? given[index]));
     });
     if (!(capUs >= 0 && baseUs >= 0)) return null;
     const retries = Number(count) < 0 ? Number.POSITIVE_INFINITY : Number(count);
@@ -43,8 +46,8 @@ export const retry: Option<Retry> = {
   },
 };
 
-export function backoffUs({ baseUs, capUs, jitter }: Retry, failures: number, luck: RandomStream): number {
+export function backoffUs({ baseUs, capUs, jitter }: Retry, failures: number, rng: RandomStream): number {
   if (baseUs === 0) return 0;
-  const mostUs = Math.min(capUs, baseUs * 2 ** failures);
-  return mostUs - drawBelow(luck, Math.floor(mostUs * jitter) + 1);
+  const maxUs = Math.min(capUs, baseUs * 2 ** failures);
+  return maxUs - drawBelow(rng, Math.floor(maxUs * jitter) + 1);
 }
