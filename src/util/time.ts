@@ -3,7 +3,7 @@
 export const SECOND_MS = 1000;
 export const SECOND_US = 1_000_000;
 
-/** Milliseconds with two decimals, as the run document has them. */
+/** Converts microseconds to milliseconds with two decimals, the precision of a run result. */
 export function toMs(us: number): number {
   return Math.round(us / 10) / 100;
 }

@@ -1,13 +1,16 @@
-/** Every message of a run with the time that it is on its way, and the answer with its own. */
+/** Records every message of a run with its send and arrival times, paired with its reply. */
 import type { Message } from '../../../models/commands.ts';
 import type { Connection, End, Segment } from '../../../models/network/connection.ts';
 import type { Traffic } from '../../engine/traffic.ts';
 import { isOneWay, isReply } from './messageKinds.ts';
 
-/** Microseconds of the world; -1: not yet, or never. Processes go by their numbers. */
+/**
+ * A message and its reply. Times are simulation microseconds; -1 means not yet or never. `from` and `to` are
+ * process ids.
+ */
 export interface Exchange {
   readonly from: number;
-  /** -1: nobody has accepted the connection when it is sent. */
+  /** -1 if no process had accepted the connection when the message was sent. */
   to: number;
   readonly message: Message;
   readonly sentUs: number;
@@ -16,54 +19,54 @@ export interface Exchange {
   answeredUs: number;
 }
 
-/** Requests of a connection whose answers are to come, oldest at `head`. */
-interface Asked {
+/** Queue of a connection's requests; those from `head` on are still waiting for a reply. */
+interface PendingRequests {
   readonly exchanges: Exchange[];
   head: number;
 }
 
 export class ExchangeLog implements Traffic {
   readonly exchanges: Exchange[] = [];
-  /** Not weak: the log ends with the run, and a weak map is work for the collector. */
-  readonly #asked = new Map<Connection, Asked>();
-  /** What travels in one segment: a message of each exchange, out or back. */
-  readonly #travelling = new Map<object, Exchange[]>();
+  /** Not a WeakMap: the log lives only as long as the run, and weak maps slow down garbage collection. */
+  readonly #pending = new Map<Connection, PendingRequests>();
+  /** Maps each sent segment to the exchanges whose request or reply it carries. */
+  readonly #inFlight = new Map<object, Exchange[]>();
   readonly #fromUs: number;
 
-  /** Keeps what is sent from this time on. */
+  /** Messages sent before `fromUs` are not recorded. */
   constructor(fromUs: number) {
     this.#fromUs = fromUs;
   }
 
   sent(end: End, segment: Segment, atUs: number): void {
     if (typeof segment !== 'object') return;
-    const isBack = end === end.connection.ends[1];
-    const asked = this.#askedOn(end.connection);
+    const isFromServer = end === end.connection.ends[1];
+    const pending = this.#pendingOn(end.connection);
     const exchanges: Exchange[] = [];
     for (const message of segment as readonly Message[]) {
-      const question = isBack && isReply(message) ? asked.exchanges[asked.head] : undefined;
-      if (question !== undefined) {
-        asked.head++;
-        question.answer = message;
-        exchanges.push(question);
+      const request = isFromServer && isReply(message) ? pending.exchanges[pending.head] : undefined;
+      if (request !== undefined) {
+        pending.head++;
+        request.answer = message;
+        exchanges.push(request);
         continue;
       }
-      const exchange = begin(end, message, atUs);
-      if (!isBack && !isOneWay(message)) asked.exchanges.push(exchange);
+      const exchange = createExchange(end, message, atUs);
+      if (!isFromServer && !isOneWay(message)) pending.exchanges.push(exchange);
       if (atUs >= this.#fromUs) this.exchanges.push(exchange);
       exchanges.push(exchange);
     }
-    if (atUs >= this.#fromUs) this.#travelling.set(segment, exchanges);
+    if (atUs >= this.#fromUs) this.#inFlight.set(segment, exchanges);
   }
 
   arrived(end: End, segment: Segment, atUs: number): void {
     if (typeof segment !== 'object' || !end.open) return;
-    const exchanges = this.#travelling.get(segment);
+    const exchanges = this.#inFlight.get(segment);
     if (exchanges === undefined) return;
     const messages = segment as readonly Message[];
-    for (let place = 0; place < exchanges.length; place++) {
-      const exchange = exchanges[place]!;
-      if (exchange.answer === messages[place]) exchange.answeredUs = atUs;
+    for (let index = 0; index < exchanges.length; index++) {
+      const exchange = exchanges[index]!;
+      if (exchange.answer === messages[index]) exchange.answeredUs = atUs;
       else {
         exchange.arrivedUs = atUs;
         exchange.to = end.process;
@@ -71,17 +74,17 @@ export class ExchangeLog implements Traffic {
     }
   }
 
-  #askedOn(connection: Connection): Asked {
-    let asked = this.#asked.get(connection);
-    if (asked === undefined) {
-      asked = { exchanges: [], head: 0 };
-      this.#asked.set(connection, asked);
+  #pendingOn(connection: Connection): PendingRequests {
+    let pending = this.#pending.get(connection);
+    if (pending === undefined) {
+      pending = { exchanges: [], head: 0 };
+      this.#pending.set(connection, pending);
     }
-    return asked;
+    return pending;
   }
 }
 
-function begin(end: End, message: Message, sentUs: number): Exchange {
+function createExchange(end: End, message: Message, sentUs: number): Exchange {
   const { process: from, peer } = end;
   return { from, to: peer.process, message, sentUs, arrivedUs: -1, answer: null, answeredUs: -1 };
 }

@@ -1,4 +1,7 @@
-/** A run as a film: what every node is and believes at any instant, and every message on its way. Times in ms after time zero. */
+/**
+ * Records a trace of a run: the state of every node over time, and every message. Times are in ms after time
+ * zero.
+ */
 
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -17,37 +20,39 @@ import {
   serverShot,
 } from './shots.ts';
 
-/** What held from a moment on, until the next entry. */
-export type Track<Shot> = { readonly t: number; readonly shot: Shot }[];
+/** A time series of snapshots. Each one is valid from `t` until the next entry. */
+export type Track<Snapshot> = { readonly t: number; readonly snapshot: Snapshot }[];
 
 export interface Opinion {
   readonly track: Track<SentinelShot | null>;
-  /** Spans without a valid reply; the last one may last to the end. */
+  /** Intervals in which the master gave no valid reply. The last one may extend to the end of the run. */
   readonly silences: (readonly [number, number])[];
 }
 
 export interface Trace {
   readonly document: RunDocument;
   readonly servers: Readonly<Record<string, Track<ServerShot>>>;
-  /** Sentinel → master → what it believes of it; null: it is down. */
+  /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
   readonly sentinels: Readonly<Record<string, Readonly<Record<string, Opinion>>>>;
   readonly clients: Readonly<Record<string, Track<ClientShot>>>;
   readonly messages: MessageTable;
 }
 
-/** The picture begins before the clients do what is told of them. */
+/**
+ * How long before time zero a trace starts, so that it shows the cluster before the scenario's actions begin.
+ */
 export const LEAD_MS = 2000;
-/** What nobody announces is seen this much later at most. */
-const PROBE_EVERY_US = 200_000;
-const PROBES_MAX = 600;
-/** Less than this is the rhythm of PING. */
-const SHORTEST_SILENCE_MS = 1200;
+/** Minimum sampling interval. State changes that emit no event are only detected by sampling. */
+const MIN_SAMPLE_INTERVAL_US = 200_000;
+const MAX_SAMPLES = 600;
+/** Shorter gaps between replies are just the normal PING interval. */
+const MIN_SILENCE_MS = 1200;
 
-function add<Shot>(track: Track<Shot>, t: number, shot: Shot): void {
+function appendIfChanged<Snapshot>(track: Track<Snapshot>, t: number, snapshot: Snapshot): void {
   const last = track.at(-1);
-  if (last !== undefined && isSame(last.shot, shot)) return;
+  if (last !== undefined && isSame(last.snapshot, snapshot)) return;
   if (last?.t === t) track.pop();
-  track.push({ t, shot });
+  track.push({ t, snapshot });
 }
 
 function isSame(a: unknown, b: unknown): boolean {
@@ -58,94 +63,100 @@ function isSame(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/** Plays a run as `simulate` does, and takes it down. */
+/** Runs a scenario exactly as `simulate` does, and records its trace. */
 export function filmOf(prepared: PreparedRun, seed: number): Trace {
-  const play = new Simulation(prepared, seed);
-  const camera = new Camera(play);
-  const log = new ExchangeLog(play.zeroUs - LEAD_MS * 1000);
-  play.cluster.world.traffic = log;
-  play.runTo(-LEAD_MS * 1000);
-  camera.shoot();
-  const everyUs = Math.max(PROBE_EVERY_US, Math.ceil(play.endUs / PROBES_MAX));
-  const shoot = () => camera.shoot();
-  for (let us = everyUs - LEAD_MS * 1000; us < play.endUs; us += everyUs) play.at(us, shoot);
-  let isNews = false;
-  const hear = () => {
-    isNews = true;
+  const simulation = new Simulation(prepared, seed);
+  const recorder = new SnapshotRecorder(simulation);
+  const log = new ExchangeLog(simulation.zeroUs - LEAD_MS * 1000);
+  simulation.cluster.world.traffic = log;
+  simulation.runTo(-LEAD_MS * 1000);
+  recorder.shoot();
+  const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
+  const sample = () => recorder.shoot();
+  for (let us = intervalUs - LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
+    simulation.at(us, sample);
+  let hasNewEvent = false;
+  const onEvent = () => {
+    hasNewEvent = true;
   };
-  play.bus.on('announce', hear);
-  play.bus.on('acted', hear);
-  while (play.step()) {
-    if (isNews) camera.shoot();
-    isNews = false;
+  simulation.bus.on('announce', onEvent);
+  simulation.bus.on('acted', onEvent);
+  while (simulation.step()) {
+    if (hasNewEvent) recorder.shoot();
+    hasNewEvent = false;
   }
-  camera.shoot();
-  const { servers, sentinels, clients } = camera.end();
-  const names = play.cluster.world.state.processes.map(({ name }) => name);
+  recorder.shoot();
+  const { servers, sentinels, clients } = recorder.end();
+  const names = simulation.cluster.world.state.processes.map(({ name }) => name);
   const nameOf = (host: string, port: number, from: string) =>
-    nodeAt(play.cluster, { host, port }, from) ?? host;
-  const messages = messageTable(log.exchanges, names, play.zeroUs, nameOf);
-  return { document: play.document(), servers, sentinels, clients, messages };
+    nodeAt(simulation.cluster, { host, port }, from) ?? host;
+  const messages = messageTable(log.exchanges, names, simulation.zeroUs, nameOf);
+  return { document: simulation.document(), servers, sentinels, clients, messages };
 }
 
-class Camera {
-  readonly #play: Simulation;
+class SnapshotRecorder {
+  readonly #simulation: Simulation;
   readonly #servers: Record<string, Track<ServerShot>> = {};
   readonly #sentinels: Record<string, Record<string, Opinion>> = {};
   readonly #clients: Record<string, Track<ClientShot>> = {};
-  /** Sentinel and master → since when nothing is heard. */
-  readonly #silences = new Map<Opinion, number>();
+  /** Start time of the ongoing silence, for each pair of Sentinel and master. */
+  readonly #silenceStarts = new Map<Opinion, number>();
   readonly #serverOf: ReturnType<typeof notedIn>;
 
-  constructor(play: Simulation) {
-    this.#play = play;
-    this.#serverOf = notedIn(play.cluster);
-    const { deployment, clients } = play.cluster.scenario;
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#serverOf = notedIn(simulation.cluster);
+    const { deployment, clients } = simulation.cluster.scenario;
     for (const { name } of deployment.redis) this.#servers[name] = [];
     for (const { name, config } of deployment.sentinels)
-      this.#sentinels[name] = Object.fromEntries(config.masters.map((master) => [master.name, newOpinion()]));
-    for (const { name } of clients) if (play.cluster.processByName.has(name)) this.#clients[name] = [];
+      this.#sentinels[name] = Object.fromEntries(
+        config.masters.map((master) => [master.name, emptyHistory()]),
+      );
+    for (const { name } of clients) if (simulation.cluster.processByName.has(name)) this.#clients[name] = [];
   }
 
   shoot(): void {
-    const { cluster, zeroUs, nowUs } = this.#play;
+    const { cluster, zeroUs, nowUs } = this.#simulation;
     const t = toMs(nowUs);
     for (const [name, track] of Object.entries(this.#servers))
-      add(track, t, serverShot(cluster, name, processOf(cluster, name)));
+      appendIfChanged(track, t, serverShot(cluster, name, processOf(cluster, name)));
     for (const [name, track] of Object.entries(this.#clients))
-      add(track, t, clientShot(cluster, name, processOf(cluster, name), this.#serverOf));
-    for (const [name, opinions] of Object.entries(this.#sentinels)) {
-      const shots = sentinelShots(cluster, name, processOf(cluster, name), zeroUs);
-      for (const master of shots.keys()) opinions[master] ??= newOpinion();
-      for (const [master, opinion] of Object.entries(opinions)) {
-        const seen = shots.get(master);
-        add(opinion.track, t, seen?.shot ?? null);
-        this.#listen(opinion, seen?.silentSince ?? null, t);
+      appendIfChanged(track, t, clientShot(cluster, name, processOf(cluster, name), this.#serverOf));
+    for (const [name, histories] of Object.entries(this.#sentinels)) {
+      const snapshots = sentinelShots(cluster, name, processOf(cluster, name), zeroUs);
+      for (const master of snapshots.keys()) histories[master] ??= emptyHistory();
+      for (const [master, history] of Object.entries(histories)) {
+        const current = snapshots.get(master);
+        appendIfChanged(history.track, t, current?.snapshot ?? null);
+        this.#trackSilence(history, current?.silentSince ?? null, t);
       }
     }
   }
 
-  #listen(opinion: Opinion, since: number | null, t: number): void {
-    const before = this.#silences.get(opinion);
+  #trackSilence(history: Opinion, since: number | null, t: number): void {
+    const before = this.#silenceStarts.get(history);
     if (before === since) return;
-    const isLong = before !== undefined && t - before >= shortestSilence(opinion);
-    if (isLong) opinion.silences.push([before, t]);
-    if (since === null) this.#silences.delete(opinion);
-    else this.#silences.set(opinion, since);
+    const isLong = before !== undefined && t - before >= minSilenceMs(history);
+    if (isLong) history.silences.push([before, t]);
+    if (since === null) this.#silenceStarts.delete(history);
+    else this.#silenceStarts.set(history, since);
   }
 
   end(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
-    const t = toMs(this.#play.nowUs);
-    for (const opinions of Object.values(this.#sentinels))
-      for (const opinion of Object.values(opinions)) this.#listen(opinion, null, t);
+    const t = toMs(this.#simulation.nowUs);
+    for (const histories of Object.values(this.#sentinels))
+      for (const history of Object.values(histories)) this.#trackSilence(history, null, t);
     return { servers: this.#servers, sentinels: this.#sentinels, clients: this.#clients };
   }
 }
 
-function shortestSilence({ track }: Opinion): number {
-  return Math.min(SHORTEST_SILENCE_MS, track.findLast(({ shot }) => shot !== null)?.shot?.downAfterMs ?? 0);
+function minSilenceMs({ track }: Opinion): number {
+  return Math.min(
+    MIN_SILENCE_MS,
+    track.findLast(({ snapshot }) => snapshot !== null)?.snapshot?.downAfterMs ?? 0,
+  );
 }
 
-function newOpinion(): Opinion {
+function emptyHistory(): Opinion {
   return { track: [], silences: [] };
 }

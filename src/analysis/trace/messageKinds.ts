@@ -1,4 +1,4 @@
-/** What a message is to somebody who watches: its kind, and its words. */
+/** Classifies protocol messages for display and formats them as text. */
 import {
   HELLO_CHANNEL,
   helloText,
@@ -14,17 +14,17 @@ export const MESSAGE_KINDS = [
   'ping',
   'info',
   'hello',
-  /** Is this master down? */
+  /** `SENTINEL is-master-down-by-addr` without a vote request. */
   'question',
-  /** The same, with the wish for a vote. */
+  /** `SENTINEL is-master-down-by-addr` with a vote request. */
   'vote',
-  /** Whom to copy, or nobody. */
+  /** `REPLICAOF`, including `REPLICAOF NO ONE`. */
   'order',
   'write',
   'read',
-  /** Who is the master? */
+  /** `SENTINEL get-master-addr-by-name`. */
   'lookup',
-  /** A piece of a replication stream, or a whole data set. */
+  /** Part of a replication stream or of an RDB transfer. */
   'data',
   'ack',
   'other',
@@ -56,7 +56,7 @@ export function isReply(message: Message): message is Reply {
   return REPLIES.has(message.kind);
 }
 
-/** Nobody answers it. */
+/** Whether the message never gets a reply. */
 export function isOneWay(message: Message): boolean {
   return ONE_WAY.has(message.kind) || (message.kind === 'REPLCONF' && message.option === 'ACK');
 }
@@ -99,7 +99,7 @@ function itemText(command: { readonly kind: string } & Partial<Record<'key' | 'p
   return command.key === undefined ? command.kind : `${command.kind} ${String(command.key)}`;
 }
 
-/** As it would stand in a capture of the wire, passwords left out. */
+/** Formats a message roughly as a packet capture would show it. The arguments of `AUTH` are omitted. */
 export function messageText(message: Message): string {
   if (isReply(message)) return replyText(message);
   switch (message.kind) {

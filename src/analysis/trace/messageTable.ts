@@ -1,4 +1,7 @@
-/** Messages in columns, so that many thousands cross from a worker to a page without a copy. */
+/**
+ * Stores the messages of a run in typed-array columns, so that thousands of them pass cheaply from a worker
+ * to the page.
+ */
 import type { Hello } from '../../../models/commands.ts';
 import { toMs } from '../../util/time.ts';
 import type { Exchange } from './exchanges.ts';
@@ -6,29 +9,34 @@ import { kindOf, MESSAGE_KINDS, type MessageKind } from './messageKinds.ts';
 
 export interface MessageTable {
   readonly names: readonly string[];
-  /** Ms after time zero, in order. */
+  /** Send times in ms after time zero, ascending. */
   readonly sentAt: Float64Array;
-  /** When it arrived, and when its answer did; -1 stands for never: before time zero times are greater than that by {@link sentAt}. */
+  /**
+   * Delay in ms from {@link sentAt} until the message arrived, and until its reply arrived. -1 means never.
+   */
   readonly arrivedAfter: Float32Array;
   readonly answeredAfter: Float32Array;
   readonly from: Uint8Array;
   readonly to: Uint8Array;
-  /** Places in {@link MESSAGE_KINDS}. */
+  /** Indexes into {@link MESSAGE_KINDS}. */
   readonly kind: Uint8Array;
-  /** What matters of those few that decide something, by row. */
+  /** Labels for the few messages that drive a failover, by row. */
   readonly notes: ReadonlyMap<number, MessageNote>;
 }
 
-/** A question or a vote with its answer; an order with whom to copy; a hello with the master it names. */
+/**
+ * Labels for a message and its reply: a down query, a vote request, a REPLICAOF, or a hello that announces a
+ * new master.
+ */
 export interface MessageNote {
   readonly text: string;
   readonly answer: string;
 }
 
-/** `to` of a message that nobody accepted. */
+/** Value of `to` for a message that no process accepted. */
 export const NOBODY = 255;
 
-const after = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
+const delayMs = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
 
 export function messageTable(
   exchanges: readonly Exchange[],
@@ -36,38 +44,41 @@ export function messageTable(
   zeroUs: number,
   nameOf: (host: string, port: number, from: string) => string,
 ): MessageTable {
-  const shown = exchanges.filter(({ to }) => to < NOBODY).sort((a, b) => a.sentUs - b.sentUs);
+  const rows = exchanges.filter(({ to }) => to < NOBODY).sort((a, b) => a.sentUs - b.sentUs);
   const notes = new Map<number, MessageNote>();
-  const news = newsOf();
-  shown.forEach((exchange, row) => {
+  const labelHello = createHelloLabeler();
+  rows.forEach((exchange, row) => {
     const { message, from, to } = exchange;
     const note =
       message.kind === 'REPLICAOF' && message.to !== null
         ? { text: `follow ${nameOf(message.to.host, message.to.port, names[from]!)}`, answer: 'ok' }
         : message.kind === 'PUBLISH' && typeof message.payload === 'object'
-          ? news(to, message.payload)
+          ? labelHello(to, message.payload)
           : noteOf(kindOf(message), exchange);
     if (note !== null) notes.set(row, note);
   });
   return {
     names,
-    sentAt: Float64Array.from(shown, ({ sentUs }) => toMs(sentUs - zeroUs)),
-    arrivedAfter: Float32Array.from(shown, ({ arrivedUs, sentUs }) => after(arrivedUs, sentUs)),
-    answeredAfter: Float32Array.from(shown, ({ answeredUs, sentUs }) => after(answeredUs, sentUs)),
-    from: Uint8Array.from(shown, ({ from }) => from),
-    to: Uint8Array.from(shown, ({ to }) => (to < 0 ? NOBODY : to)),
-    kind: Uint8Array.from(shown, ({ message }) => MESSAGE_KINDS.indexOf(kindOf(message))),
+    sentAt: Float64Array.from(rows, ({ sentUs }) => toMs(sentUs - zeroUs)),
+    arrivedAfter: Float32Array.from(rows, ({ arrivedUs, sentUs }) => delayMs(arrivedUs, sentUs)),
+    answeredAfter: Float32Array.from(rows, ({ answeredUs, sentUs }) => delayMs(answeredUs, sentUs)),
+    from: Uint8Array.from(rows, ({ from }) => from),
+    to: Uint8Array.from(rows, ({ to }) => (to < 0 ? NOBODY : to)),
+    kind: Uint8Array.from(rows, ({ message }) => MESSAGE_KINDS.indexOf(kindOf(message))),
     notes,
   };
 }
 
-/** Tells the first hello that brings somebody a newer configuration of a master. */
-function newsOf(): (to: number, hello: Hello) => MessageNote | null {
-  const known = new Map<string, number>();
+/**
+ * Returns a function that labels a hello only if it is the first to give its recipient a newer config epoch
+ * of a master.
+ */
+function createHelloLabeler(): (to: number, hello: Hello) => MessageNote | null {
+  const knownEpochs = new Map<string, number>();
   return (to, { masterName, masterConfigEpoch }) => {
     const key = `${to} ${masterName}`;
-    const before = known.get(key);
-    known.set(key, Math.max(before ?? 0, masterConfigEpoch));
+    const before = knownEpochs.get(key);
+    knownEpochs.set(key, Math.max(before ?? 0, masterConfigEpoch));
     return before === undefined || before >= masterConfigEpoch ? null : { text: 'new master', answer: '' };
   };
 }
@@ -79,7 +90,7 @@ function noteOf(kind: MessageKind, { message, answer }: Exchange): MessageNote |
   const [down, runId] = items;
   const isDown = down?.kind === 'integer' && down.value === 1;
   if (kind === 'question') return { text: 'down?', answer: isDown ? 'yes' : 'no' };
-  const own = message.kind === 'IS-MASTER-DOWN-BY-ADDR' ? message.runId : '';
-  const isMine = runId?.kind === 'bulk' && runId.text === own;
-  return { text: 'vote for me', answer: isMine ? 'my vote' : 'no vote' };
+  const senderRunId = message.kind === 'IS-MASTER-DOWN-BY-ADDR' ? message.runId : '';
+  const isForSender = runId?.kind === 'bulk' && runId.text === senderRunId;
+  return { text: 'vote for me', answer: isForSender ? 'my vote' : 'no vote' };
 }

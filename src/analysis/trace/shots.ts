@@ -1,4 +1,7 @@
-/** What a node is and believes at an instant, as plain data: what a picture of it needs. */
+/**
+ * Snapshots of servers, Sentinels and clients: the state at one instant that the lab needs to draw a node, as
+ * plain data.
+ */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { wantedBy } from '../../../models/client/tasks.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
@@ -19,28 +22,31 @@ import { agreeing, type MasterView, masterView } from '../explain/view.ts';
 export type Life = Process['status'];
 
 export interface ServerShot {
-  readonly life: Life;
+  readonly status: Life;
   readonly role: 'master' | 'replica';
-  /** Whom it copies; null: nobody. */
+  /** The node that this server replicates from. Null if there is none. */
   readonly master: string | null;
   readonly link: 'up' | 'down' | null;
-  /** Its master runs, and reaches it. */
-  readonly isFed: boolean;
-  /** Why it takes no writes; null: it does. */
+  /** Whether its master is running and has a network path to this server. */
+  readonly isMasterReachable: boolean;
+  /** Why the server refuses writes. Null if it accepts them. */
   readonly refuses: WriteRefusal['kind'] | null;
-  /** Off the network, with the others of the same number; 0: it is not. */
+  /**
+   * Id of the isolated group that the node is in; nodes with the same id still reach each other. 0 if not
+   * isolated.
+   */
   readonly isolation: number;
 }
 
-/** What a Sentinel believes of one master. */
+/** A Sentinel's view of one master. */
 export interface SentinelShot {
-  readonly life: Life;
+  readonly status: Life;
   readonly isolation: number;
-  /** The node that it names. */
+  /** The node that the Sentinel reports as master. */
   readonly host: string;
   readonly sdown: boolean;
   readonly odown: boolean;
-  /** How many say that it is down, itself too. */
+  /** Number of Sentinels that consider the master down, including this one. */
   readonly agree: number;
   readonly quorum: number;
   readonly known: number;
@@ -49,26 +55,26 @@ export interface SentinelShot {
   readonly vote: MasterView['vote'];
   readonly votes: number;
   readonly votesNeeded: number;
-  /** Before this it starts no failover; null: nothing holds it back. */
+  /** Earliest time at which the Sentinel may start a failover. Null if there is no such delay. */
   readonly nextAttemptAt: number | null;
   readonly tilt: boolean;
-  /** The master answers PING, but with errors, which prove nothing (S-PING-4). */
-  readonly hearsErrors: boolean;
+  /** Whether the master answers PING with errors, which do not count as valid replies (S-PING-4). */
+  readonly answersWithErrors: boolean;
 }
 
 export interface ClientShot {
   readonly isolation: number;
-  /** The server that it is connected to. */
+  /** The server that the client is connected to. */
   readonly server: string | null;
-  /** From one write to the next; null: it does not write. */
+  /** Interval between writes. Null if the client does not write. */
   readonly everyMs: number | null;
-  /** How its last attempt failed; null: it did not. */
+  /** Error kind of the client's last attempt. Null if that attempt succeeded. */
   readonly failure: string | null;
 }
 
 const isolationOf = ({ world }: Cluster, { machine }: Process) => world.state.network.isolation[machine] ?? 0;
 
-function isFedBy(cluster: Cluster, master: string | null, { machine }: Process): boolean {
+function isReachedBy(cluster: Cluster, master: string | null, { machine }: Process): boolean {
   if (master === null || !cluster.processByName.has(master)) return false;
   const { status, machine: from } = processOf(cluster, master);
   return status === 'running' && isOpen(cluster.world.state.network, from, machine);
@@ -76,9 +82,17 @@ function isFedBy(cluster: Cluster, master: string | null, { machine }: Process):
 
 export function serverShot(cluster: Cluster, name: string, process: Process): ServerShot {
   const isolation = isolationOf(cluster, process);
-  const { status: life } = process;
-  if (life === 'down' || process.state === null)
-    return { life, isolation, role: 'replica', master: null, link: null, isFed: false, refuses: null };
+  const { status } = process;
+  if (status === 'down' || process.state === null)
+    return {
+      status,
+      isolation,
+      role: 'replica',
+      master: null,
+      link: null,
+      isMasterReachable: false,
+      refuses: null,
+    };
   const state = process.state as RedisState;
   const { role, masterHost, masterPort, link } = redisView(state);
   const master =
@@ -86,34 +100,37 @@ export function serverShot(cluster: Cluster, name: string, process: Process): Se
       ? null
       : (nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost);
   return {
-    life,
+    status,
     isolation,
     role,
     master,
     link,
-    isFed: isFedBy(cluster, master, process),
+    isMasterReachable: isReachedBy(cluster, master, process),
     refuses: whyWritesRefused(state)?.kind ?? null,
   };
 }
 
-/** Master → what this Sentinel believes of it, and since when it has heard nothing of it. */
+/**
+ * Returns, by master name, the Sentinel's snapshot and the time since which that master has given no valid
+ * reply.
+ */
 export function sentinelShots(
   cluster: Cluster,
   name: string,
   process: Process,
   zeroUs: number,
-): Map<string, { readonly shot: SentinelShot; readonly silentSince: number | null }> {
-  const { status: life } = process;
+): Map<string, { readonly snapshot: SentinelShot; readonly silentSince: number | null }> {
+  const { status } = process;
   const isolation = isolationOf(cluster, process);
-  if (life === 'down' || process.state === null) return new Map();
+  if (status === 'down' || process.state === null) return new Map();
   const state = process.state as SentinelState;
   const reader = readerOf(cluster, name, cluster.world.nowUs, zeroUs);
   return new Map(
     state.masterIds.map((id) => {
       const view = masterView(state, state.instances[id]!, reader);
       const { host, quorum, downAfterMs, vote, votesNeeded, nextAttemptAt, tilt, silentSince } = view;
-      const shot: SentinelShot = {
-        life,
+      const snapshot: SentinelShot = {
+        status,
         isolation,
         host,
         sdown: view.subjectivelyDown,
@@ -128,9 +145,9 @@ export function sentinelShots(
         votesNeeded,
         nextAttemptAt,
         tilt,
-        hearsErrors: view.answersWithErrors,
+        answersWithErrors: view.answersWithErrors,
       };
-      return [view.master, { shot, silentSince }];
+      return [view.master, { snapshot, silentSince }];
     }),
   );
 }

@@ -1,4 +1,7 @@
-/** Every message of a run as text, one a line: when, who to whom, how long it was on its way, what it said, and the answer. */
+/**
+ * Output of `run --trace messages`: one line per message with time, sender, recipient, latency, content and
+ * reply.
+ */
 import type { Message } from '../../../models/commands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { namingOf } from '../../simulation/run/lazyDocument.ts';
@@ -12,25 +15,27 @@ import { messageText } from './messageKinds.ts';
 const ADDRESS_OR_ID = /\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{40})\b/g;
 
 export function* traceLines(prepared: PreparedRun, seed: number): Generator<string> {
-  const play = new Simulation(prepared, seed);
-  const log = new ExchangeLog(play.zeroUs - LEAD_MS * 1000);
-  play.cluster.world.traffic = log;
-  play.runTo();
-  const processes = play.cluster.world.state.processes.map(({ name }) => name);
-  const { names } = namingOf(play.cluster);
-  const told = (message: Message) =>
+  const simulation = new Simulation(prepared, seed);
+  const log = new ExchangeLog(simulation.zeroUs - LEAD_MS * 1000);
+  simulation.cluster.world.traffic = log;
+  simulation.runTo();
+  const processes = simulation.cluster.world.state.processes.map(({ name }) => name);
+  const { names } = namingOf(simulation.cluster);
+  const formatMessage = (message: Message) =>
     messageText(message).replaceAll(ADDRESS_OR_ID, (word) => names.get(word) ?? word);
   for (const exchange of log.exchanges) {
     const { from, to, message, sentUs, answer, answeredUs } = exchange;
-    const who = `${processes[from]} → ${processes[to] ?? 'nobody'}`;
-    const reply = answer === null ? '' : `  ⇒ ${told(answer)}, ${answerTime(sentUs, answeredUs)}`;
-    yield `${moment(toMs(sentUs - play.zeroUs)).padStart(10)}  ${who}  ${way(exchange)}  ${told(message)}${reply}`;
+    const route = `${processes[from]} → ${processes[to] ?? 'nobody'}`;
+    const reply =
+      answer === null ? '' : `  ⇒ ${formatMessage(answer)}, ${formatReplyTime(sentUs, answeredUs)}`;
+    yield `${moment(toMs(sentUs - simulation.zeroUs)).padStart(10)}  ${route}  ${formatLatency(exchange)}  ${formatMessage(message)}${reply}`;
   }
 }
 
-const time = (us: number) => (us < 1000 ? `${us} µs` : span(us / 1000));
+const formatUs = (us: number) => (us < 1000 ? `${us} µs` : span(us / 1000));
 
-const way = ({ arrivedUs, sentUs }: Exchange) => (arrivedUs < 0 ? 'never arrives' : time(arrivedUs - sentUs));
+const formatLatency = ({ arrivedUs, sentUs }: Exchange) =>
+  arrivedUs < 0 ? 'never arrives' : formatUs(arrivedUs - sentUs);
 
-const answerTime = (sentUs: number, answeredUs: number) =>
-  answeredUs < 0 ? 'never arrives' : `after ${time(answeredUs - sentUs)}`;
+const formatReplyTime = (sentUs: number, answeredUs: number) =>
+  answeredUs < 0 ? 'never arrives' : `after ${formatUs(answeredUs - sentUs)}`;

@@ -1,8 +1,10 @@
-/** Which build of the simulator this is: results of another one differ, and are played anew. */
+/**
+ * Identifies this build of the simulator. Stored results of another build may differ, so they are not reused.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 
-/** `worker`: the module of its other processes. */
+/** Returns the SHA-256 of the bundled worker module, or `sources` if there is no bundle. */
 export function buildOf(worker: URL): string {
   return existsSync(worker) ? createHash('sha256').update(readFileSync(worker)).digest('hex') : 'sources';
 }

@@ -1,31 +1,34 @@
-/** How V8 is set for many runs in one process. */
+/** V8 flags that tune garbage collection and JIT compilation for simulation runs. */
 import { setFlagsFromString } from 'node:v8';
 
-/** The V8 of Node 20; later ones have a cheaper compiler before TurboFan, and no such flag. */
-const IS_EAGER = process.versions.v8.startsWith('11.3.');
+/**
+ * Node 20 has V8 11.3. Later versions have a cheaper compiler tier before TurboFan and lack
+ * `--interrupt-budget`.
+ */
+const IS_NODE_20_V8 = process.versions.v8.startsWith('11.3.');
 
-/** Functions of up to so many bytes of bytecode are compiled into their callers; `usual` is V8's own. */
-const INLINED_BYTES = { usual: 460, small: 60 };
+/** Maximum bytecode size of a function that V8 inlines. */
+const MAX_INLINED_BYTES = { usual: 460, small: 60 };
 
 /**
- * Keeps V8 from placing the objects of a run among the long-lived ones: a run lasts two milliseconds, but V8 takes what
- * happens to be alive at a collection for durable, and each such object keeps its whole world until the next full one.
+ * Disables pretenuring. A run lasts about 2 ms, but V8 treats objects that happen to survive a collection as
+ * long-lived, and each such object retains its whole simulation until the next full collection.
  */
-function tune(inlinedBytes: number): void {
+function setCommonFlags(inlinedBytes: number): void {
   setFlagsFromString('--no-allocation-site-pretenuring');
-  if (!IS_EAGER) return;
-  // Three times its own patience: by then it knows better what a function meets, and compiles half as much.
+  if (!IS_NODE_20_V8) return;
+  // Three times the default: V8 gathers better type feedback before it optimizes, and compiles half as much.
   setFlagsFromString('--interrupt-budget=200000');
   setFlagsFromString(`--max-inlined-bytecode-size=${inlinedBytes}`);
 }
 
-/** For many runs. What is left to collect is too little to be shared among threads. */
+/** Tunes V8 for many runs. Scavenges are too small to benefit from parallel threads. */
 export function tuneCollector(): void {
-  tune(INLINED_BYTES.usual);
+  setCommonFlags(MAX_INLINED_BYTES.usual);
   setFlagsFromString('--no-parallel-scavenge');
 }
 
-/** For a process that answers after a few runs: V8's best code would be ready when the answer is out. */
+/** Tunes V8 for a process that exits after a few runs, before heavily optimized code would pay off. */
 export function tuneForOneAnswer(): void {
-  tune(INLINED_BYTES.small);
+  setCommonFlags(MAX_INLINED_BYTES.small);
 }

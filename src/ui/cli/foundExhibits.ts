@@ -1,4 +1,4 @@
-/** The runs that a command has told of, in the lab: what is broken first, each at the moment that it is about. */
+/** Implements `--lab` for `run`, `test` and `explore`: opens the reported runs in the lab. */
 
 import type { Answer } from '../../analysis/study/answer.ts';
 import { causesOf } from '../../analysis/test/causes.ts';
@@ -14,81 +14,83 @@ import { namedRuns } from '../report/test/testReport.ts';
 import type { Output } from './printing.ts';
 import { serveLab } from './serveLab.ts';
 
-/** So much before it, so that it is seen to happen. */
-const BEFORE_MS = 500;
+/** Playback starts this long before the cause of a failure, so that the user sees it happen. */
+const LEAD_IN_MS = 500;
 
-function savedExhibit({ finding, found, file }: SavedCounterexample): LabInput {
+function counterexampleInput({ finding, found, file }: SavedCounterexample): LabInput {
   const [cause] = causesOf(finding.law, found);
   const { name, statement, requirement } = finding.law;
-  const promise = requirement === null ? statement.replace(/\.$/, '') : name;
+  const subject = requirement === null ? statement.replace(/\.$/, '') : name;
   const kind = finding.verdict === 'falsified' ? 'not so' : 'the worst run';
-  const own = ownExhibit(file === null ? found.prepared : prepare(file), found.seed);
-  const exhibit = { ...own, title: `${promise}: ${kind}` };
-  return cause === undefined ? exhibit : { ...exhibit, at: cause.at - BEFORE_MS };
+  const base = ownExhibit(file === null ? found.prepared : prepare(file), found.seed);
+  const input = { ...base, title: `${subject}: ${kind}` };
+  return cause === undefined ? input : { ...input, at: cause.at - LEAD_IN_MS };
 }
 
-const isHeld = ({ finding }: SavedCounterexample) => finding.verdict !== 'falsified';
+const hasPassed = ({ finding }: SavedCounterexample) => finding.verdict !== 'falsified';
 
-/** Runs that the table names by their seeds alone. */
-function seedExhibits(findings: readonly Finding[], plan: SearchPlan): LabInput[] {
-  // A table of answers names files.
+/** Returns lab inputs for the runs that the report identifies only by seed. */
+function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] {
+  // The report on a deployment's built-in checks refers to saved files instead.
   if (plan.questions.length > 0) return [];
-  const lawOf = new Map(findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.law])));
-  return [...lawOf].map(([run, law]) => {
+  const propertyByRun = new Map(
+    findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.law])),
+  );
+  return [...propertyByRun].map(([run, property]) => {
     const { prepared, seed } = drawn(plan, run);
-    return { ...ownExhibit(prepared, seed), title: `${law.name}, seed ${plan.seed + run}` };
+    return { ...ownExhibit(prepared, seed), title: `${property.name}, seed ${plan.seed + run}` };
   });
 }
 
-/** What `test` has found. */
+/** Opens the runs that `test` found, counterexamples first. */
 export async function showFound(
   saved: readonly SavedCounterexample[],
   findings: readonly Finding[],
   plan: SearchPlan,
-  pages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const isFirst = ({ file }: SavedCounterexample, place: number) =>
-    file === null || saved.findIndex((each) => each.file === file) === place;
-  const runs = saved.filter(isFirst).sort((a, b) => Number(isHeld(a)) - Number(isHeld(b)));
-  const exhibits = [...runs.map(savedExhibit), ...seedExhibits(findings, plan)];
-  if (exhibits.length > 0) await serveLab(exhibits, 0, pages, output, interrupted);
+  const isFirst = ({ file }: SavedCounterexample, index: number) =>
+    file === null || saved.findIndex((each) => each.file === file) === index;
+  const runs = saved.filter(isFirst).sort((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)));
+  const inputs = [...runs.map(counterexampleInput), ...seedInputs(findings, plan)];
+  if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }
 
-/** What `run` has told of: each seed with what was said about it. */
+/** Opens the seeds that `run` reported. `descriptions` maps each seed to the text for its title. */
 export async function showSeeds(
   prepared: PreparedRun,
-  named: ReadonlyMap<number, string>,
-  pages: URL,
+  descriptions: ReadonlyMap<number, string>,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const exhibits = [...named].map(([seed, what]): LabInput => {
-    const exhibit = ownExhibit(prepared, seed);
-    return what === '' ? exhibit : { ...exhibit, title: `Seed ${seed}: ${what}` };
+  const inputs = [...descriptions].map(([seed, description]): LabInput => {
+    const input = ownExhibit(prepared, seed);
+    return description === '' ? input : { ...input, title: `Seed ${seed}: ${description}` };
   });
-  if (exhibits.length > 0) await serveLab(exhibits, 0, pages, output, interrupted);
+  if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }
 
-/** The worst run of each variant that `explore` has compared, by its file. */
+/** Returns the worst run of each variant of a study, keyed by its scenario file. */
 export function worstExhibits({ variants }: Answer): Map<string, LabInput> {
-  const exhibits = new Map<string, LabInput>();
+  const inputs = new Map<string, LabInput>();
   for (const { name, worst } of variants)
     if (worst !== null && worst.file !== null)
-      exhibits.set(worst.file, {
+      inputs.set(worst.file, {
         ...ownExhibit(prepare(worst.file), worst.seed),
         title: `${name}: ${worst.happened}`,
       });
-  return exhibits;
+  return inputs;
 }
 
 export async function showWorst(
   answer: Answer,
-  pages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const exhibits = [...worstExhibits(answer).values()];
-  if (exhibits.length > 0) await serveLab(exhibits, 0, pages, output, interrupted);
+  const inputs = [...worstExhibits(answer).values()];
+  if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }

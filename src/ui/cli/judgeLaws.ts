@@ -3,10 +3,13 @@ import { checkRun } from '../../../properties/checkRun.ts';
 import type { JudgeLaws, SearchPlan } from '../../analysis/test/plan.ts';
 import { performer } from '../../analysis/test/work.ts';
 
-/** Hands the laws of Sentinel to a search. */
+/**
+ * Evaluates the named protocol properties on one run. Passed to the search, which may not import
+ * `properties/` itself.
+ */
 export const judgeLaws: JudgeLaws = (prepared, seed, names) => {
-  const laws = names.map((name) => catalogue.find((law) => law.name === name)!);
-  const checked = checkRun(prepared, seed, laws);
+  const properties = names.map((name) => catalogue.find((property) => property.name === name)!);
+  const checked = checkRun(prepared, seed, properties);
   return {
     verdicts: checked.judgements.map(({ verdict }) => verdict),
     simulatedMs: checked.simulatedMs,
@@ -16,5 +19,5 @@ export const judgeLaws: JudgeLaws = (prepared, seed, names) => {
   };
 };
 
-/** The work of a search that knows these laws. */
+/** Creates the worker task of `sentinelsim test`, with the protocol properties available. */
 export const searching = (plan: SearchPlan) => performer(plan, judgeLaws);

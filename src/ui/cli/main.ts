@@ -1,4 +1,6 @@
-/** The command `sentinelsim`: reads the words, carries them out, sets the exit status. */
+/**
+ * The `sentinelsim` command: parses the arguments, dispatches to a subcommand and returns the exit status.
+ */
 
 import { QueueError } from '../../analysis/study/queue/queueError.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -14,91 +16,95 @@ import { UsageError } from './usageError.ts';
 
 const EXIT_BAD_INPUT = 2;
 const EXIT_INTERNAL = 70;
-const LAB_PAGES = distFile('lab/');
+const LAB_FOLDER = distFile('lab/');
 
-function output(colour: boolean): Output {
+function createOutput(colour: boolean): Output {
   return { out: process.stdout, err: process.stderr, colour };
 }
 
-async function answer(words: readonly string[]): Promise<number> {
-  const request = readArguments(words);
+async function dispatch(args: readonly string[]): Promise<number> {
+  const request = readArguments(args);
   if (request.command === 'text') {
-    printText(output(false), request.text);
+    printText(createOutput(false), request.text);
     return 0;
   }
-  if (!isOneAnswer(request)) tuneCollector();
-  // What one command alone needs is loaded for it alone: reading code takes longer than running it once.
+  if (!needsFewRuns(request)) tuneCollector();
+  // Subcommands are imported on demand, because loading their code takes longer than running it once.
   if (request.command === 'import') {
     const { importCommand } = await import('./commands/importCommand.ts');
-    return importCommand(request, output(false));
+    return importCommand(request, createOutput(false));
   }
   const controller = new AbortController();
-  // Only the first Ctrl-C is ours: a second one ends the process at once.
+  // Only the first Ctrl-C is handled; a second one kills the process at once.
   process.once('SIGINT', () => controller.abort());
   if (request.command === 'lab') {
     const { labCommand } = await import('./commands/labCommand.ts');
-    return labCommand(request, LAB_PAGES, output(false), controller.signal);
+    return labCommand(request, LAB_FOLDER, createOutput(false), controller.signal);
   }
   const colour = wantsColour(process.stdout, request.color, process.env);
   if (request.command === 'rehearse') {
     const { rehearseCommand } = await import('./commands/rehearseCommand.ts');
-    return rehearseCommand(request, output(colour));
+    return rehearseCommand(request, createOutput(colour));
   }
   if (request.command === 'shell') {
     const { shellCommand } = await import('./commands/shellCommand.ts');
-    return shellCommand(request, process.stdin, output(colour));
+    return shellCommand(request, process.stdin, createOutput(colour));
   }
   if (request.command === 'explain') {
     const { explainCommand } = await import('./commands/explainCommand.ts');
-    return thenInLab(request, explainCommand(request, prepare, output(colour)), controller.signal);
+    return openInLabIfRequested(
+      request,
+      explainCommand(request, prepare, createOutput(colour)),
+      controller.signal,
+    );
   }
   if (request.command === 'check') {
     const { checkCommand } = await import('./commands/checkCommand.ts');
-    return checkCommand(request, output(colour), controller.signal);
+    return checkCommand(request, createOutput(colour), controller.signal);
   }
   const worker = distFile('worker.js');
   if (request.command === 'test') {
     const { testCommand } = await import('./commands/testCommand.ts');
-    return testCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
+    return testCommand(request, worker, LAB_FOLDER, createOutput(colour), controller.signal);
   }
   if (request.command === 'survive') {
     const { surviveCommand } = await import('./commands/surviveCommand.ts');
-    return surviveCommand(request, worker, output(colour), controller.signal);
+    return surviveCommand(request, worker, createOutput(colour), controller.signal);
   }
   if (request.command === 'explore') {
     const { exploreCommand } = await import('./commands/exploreCommand.ts');
-    return exploreCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
+    return exploreCommand(request, worker, LAB_FOLDER, createOutput(colour), controller.signal);
   }
   if (request.command === 'alerts') {
     const { alertsCommand } = await import('./commands/alertsCommand.ts');
-    return alertsCommand(request, worker, output(colour), controller.signal);
+    return alertsCommand(request, worker, createOutput(colour), controller.signal);
   }
   if (request.command === 'worker') {
     const { workerCommand } = await import('./commands/workerCommand.ts');
-    return workerCommand(request, worker, output(colour), controller);
+    return workerCommand(request, worker, createOutput(colour), controller);
   }
   if (request.command === 'compare') {
     const { compareCommand } = await import('./commands/compareCommand.ts');
-    return compareCommand(request, worker, output(colour), controller.signal);
+    return compareCommand(request, worker, createOutput(colour), controller.signal);
   }
-  return runCommand(request, worker, LAB_PAGES, output(colour), controller.signal);
+  return runCommand(request, worker, LAB_FOLDER, createOutput(colour), controller.signal);
 }
 
-/** Shows the run that was explained where that was asked for, and keeps the exit status. */
-async function thenInLab(
-  { lab, command: _, ...told }: ExplainRequest,
+/** Opens the explained run in the lab if `--lab` was given, then returns `status` unchanged. */
+async function openInLabIfRequested(
+  { lab, command: _, ...options }: ExplainRequest,
   status: number,
   interrupted: AbortSignal,
 ): Promise<number> {
   if (lab) {
     const { labCommand } = await import('./commands/labCommand.ts');
-    await labCommand({ ...told, command: 'lab', port: 0 }, LAB_PAGES, output(false), interrupted);
+    await labCommand({ ...options, command: 'lab', port: 0 }, LAB_FOLDER, createOutput(false), interrupted);
   }
   return status;
 }
 
-/** The others play hundreds of runs. */
-function isOneAnswer(request: Request): boolean {
+/** Whether the command simulates only a few runs rather than hundreds. */
+function needsFewRuns(request: Request): boolean {
   return (
     request.command === 'explain' ||
     request.command === 'check' ||
@@ -106,8 +112,8 @@ function isOneAnswer(request: Request): boolean {
   );
 }
 
-function fail(error: unknown): number {
-  const plain = output(false);
+function reportError(error: unknown): number {
+  const plain = createOutput(false);
   if (isInputError(error)) {
     printDiagnostics(plain, error.diagnostics);
     return EXIT_BAD_INPUT;
@@ -122,28 +128,28 @@ function fail(error: unknown): number {
 
 function internalErrorText(error: unknown): string {
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
-  const place =
+  const topFrame =
     stack
       ?.split('\n')
       .find((line) => line.trim().startsWith('at '))
       ?.trim() ?? '';
   return [
     `sentinelsim has failed: ${name}: ${message}`,
-    `  ${place}`,
+    `  ${topFrame}`,
     'This is an error of sentinelsim, not of your input. Please report it with these lines and the input files:',
     `  sentinelsim ${VERSION}, node ${process.version}, ${process.platform}: ${process.argv.slice(2).join(' ')}`,
   ].join('\n');
 }
 
-/** A reader that has seen enough (`| head`) is no failure. */
-function endQuietlyOnClosedPipe(error: NodeJS.ErrnoException): void {
+/** Exits with status 0 when the reader closes the pipe early, as `| head` does. */
+function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code === 'EPIPE') process.exit(0);
   throw error;
 }
 
 /** Returns the exit status. */
-export function main(words: readonly string[]): Promise<number> {
-  process.stdout.on('error', endQuietlyOnClosedPipe);
-  process.stderr.on('error', endQuietlyOnClosedPipe);
-  return answer(words).catch(fail);
+export function main(args: readonly string[]): Promise<number> {
+  process.stdout.on('error', exitOnClosedPipe);
+  process.stderr.on('error', exitOnClosedPipe);
+  return dispatch(args).catch(reportError);
 }

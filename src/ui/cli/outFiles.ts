@@ -1,28 +1,30 @@
-/** Where options say that something is to be written. */
+/** Opens and validates the output files and folders given in options. */
 import { accessSync, constants, existsSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { UsageError } from './usageError.ts';
 
-function refuse(option: string, path: string, error: unknown): never {
+function throwWriteError(option: string, path: string, error: unknown): never {
   throw new UsageError(`error: cannot write ${option} ${path}: ${(error as Error).message}`);
 }
 
-/** Opens the file; null without a path. */
+/** Opens the file for writing and returns its descriptor. Null if no path was given. */
 export function openFile(option: string, path: string | undefined): number | null {
   try {
     return path === undefined ? null : openSync(path, 'w');
   } catch (error) {
-    return refuse(option, path!, error);
+    return throwWriteError(option, path!, error);
   }
 }
 
-/** Complains now rather than after a long search about a folder that cannot be written. */
+/**
+ * Throws a UsageError if the folder cannot be written, so that a long search does not fail at the very end.
+ */
 export function checkFolder(option: string, folder: string): void {
   try {
-    const isThere = existsSync(folder);
-    if (isThere && !statSync(folder).isDirectory()) throw new Error('it is a file');
-    accessSync(isThere ? folder : dirname(resolve(folder)), constants.W_OK);
+    const exists = existsSync(folder);
+    if (exists && !statSync(folder).isDirectory()) throw new Error('it is a file');
+    accessSync(exists ? folder : dirname(resolve(folder)), constants.W_OK);
   } catch (error) {
-    refuse(option, folder, error);
+    throwWriteError(option, folder, error);
   }
 }

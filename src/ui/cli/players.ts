@@ -1,4 +1,7 @@
-/** Who plays a study: this machine, or the workers at a queue; and what is known already. */
+/**
+ * Creates the job executor of a study: local cores or a remote queue, reusing results that are already
+ * stored.
+ */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { onCores } from '../../analysis/study/cores.ts';
@@ -12,8 +15,11 @@ import type { ExploreRequest } from './arguments/exploreArguments.ts';
 import { complainOnce, type Output } from './printing.ts';
 import { UsageError } from './usageError.ts';
 
-/** What the parts of a study have, as far as they are of this one. */
-function readParts(study: Study, files: readonly string[], output: Output): Results {
+/**
+ * Reads shard result files, and warns about runs of this study that none of them contains.
+ * @throws UsageError if no result belongs to this study.
+ */
+function readShardResults(study: Study, files: readonly string[], output: Output): Results {
   const results = readResults(files);
   const jobs = jobsOf(study);
   const missing = missingIn(results, jobs);
@@ -27,7 +33,7 @@ function readParts(study: Study, files: readonly string[], output: Output): Resu
   return results;
 }
 
-/** Its results are kept in the file `name` of the folder of `--out`. */
+/** Opens the executor. Results are stored in the file `name` in the `--out` folder. */
 export async function openPlayer(
   study: Study,
   { out, workers, on, from }: ExploreRequest,
@@ -36,12 +42,12 @@ export async function openPlayer(
   output: Output,
   stop: AbortSignal,
 ): Promise<JobExecutor> {
-  const parts = from === undefined ? new Map() : readParts(study, from, output);
-  // Not recursive: that never ends in /proc.
+  const shardResults = from === undefined ? new Map() : readShardResults(study, from, output);
+  // Not recursive, because a recursive mkdir under /proc never returns.
   if (!existsSync(out)) mkdirSync(out);
-  const player =
+  const executor =
     on === undefined
       ? onCores(worker, workers ?? null)
       : await onQueue(on, study.build, complainOnce(output), stop);
-  return remembering(player, join(out, name), parts);
+  return remembering(executor, join(out, name), shardResults);
 }

@@ -1,4 +1,4 @@
-/** All printing of the command line: the account to stdout, diagnostics and progress to stderr. */
+/** All console output of the CLI: reports go to stdout, diagnostics and progress to stderr. */
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
 import { STAND_IN } from '../../util/parsing/problems.ts';
@@ -17,13 +17,13 @@ export interface Output {
   readonly colour: boolean;
 }
 
-/** Colour only where a person looks at it, unless they say otherwise. */
+/** Whether to use colour: on a terminal only, unless `--no-color`, NO_COLOR or FORCE_COLOR overrides that. */
 export function wantsColour(
   stream: Stream,
-  asked: boolean,
+  isAllowed: boolean,
   environment: Readonly<Record<string, string | undefined>>,
 ): boolean {
-  if (!asked || (environment.NO_COLOR ?? '') !== '') return false;
+  if (!isAllowed || (environment.NO_COLOR ?? '') !== '') return false;
   const forced = environment.FORCE_COLOR ?? '';
   if (forced !== '') return forced !== '0';
   return stream.isTTY === true && environment.TERM !== 'dumb';
@@ -33,7 +33,7 @@ export function printText(output: Output, text: string): void {
   output.out.write(text.endsWith('\n') ? text : `${text}\n`);
 }
 
-/** Writes a piece to stdout and waits while the reader is slower than we are. */
+/** Writes to stdout without adding a newline, and waits for the stream to drain if its buffer is full. */
 export async function printPiece(output: Output, text: string): Promise<void> {
   if (output.out.write(text)) return;
   await new Promise<void>((resolve) => {
@@ -45,11 +45,14 @@ export function printDiagnostics(output: Output, diagnostics: readonly Diagnosti
   for (const diagnostic of diagnostics) output.err.write(`${formatDiagnostic(diagnostic)}\n`);
 }
 
-/** What is wrong with the files, beside an answer: what `check` tells is named in one line. */
+/**
+ * Prints a deployment's diagnostics to stderr. Those that `check` covers are summarized in one line by rule
+ * id.
+ */
 export function printRemarks(output: Output, notes: readonly Diagnostic[], target: string): void {
-  const isOwn = ({ rule }: Diagnostic) => rule === undefined || rule === STAND_IN;
-  const rules = [...new Set(notes.flatMap((note) => (isOwn(note) ? [] : note.rule!)))];
-  printDiagnostics(output, notes.filter(isOwn));
+  const isPrintedInFull = ({ rule }: Diagnostic) => rule === undefined || rule === STAND_IN;
+  const rules = [...new Set(notes.flatMap((note) => (isPrintedInFull(note) ? [] : note.rule!)))];
+  printDiagnostics(output, notes.filter(isPrintedInFull));
   if (rules.length === 0) return;
   printComplaint(output, `in the files: ${list(rules)}; sentinelsim check ${quoted(target)} tells more`);
 }
@@ -58,17 +61,17 @@ export function printComplaint(output: Output, text: string): void {
   output.err.write(`${text}\n`);
 }
 
-/** Says each text once, beside a bar that may be there. */
+/** Returns a function that prints each distinct text once to stderr, clearing any progress bar first. */
 export function complainOnce({ err }: Output): (text: string) => void {
-  const said = new Set<string>();
+  const printed = new Set<string>();
   return (text) => {
-    if (said.has(text)) return;
-    said.add(text);
+    if (printed.has(text)) return;
+    printed.add(text);
     err.write(`${err.isTTY === true ? '\r\x1b[K' : ''}${text}\n`);
   };
 }
 
-/** `60 s simulated in 2.1 ms (median of 9), 28,000 × real time`. */
+/** Formats the simulation speed: `60 s simulated in 2.1 ms (median of 9), 28,000 × real time`. */
 export function speedText(simulatedMs: number, wallMs: number, note: string): string {
   const times = Math.round(simulatedMs / Math.max(wallMs, 0.001));
   const digits = Math.max(0, String(times).length - 2);
@@ -80,27 +83,29 @@ export function speedText(simulatedMs: number, wallMs: number, note: string): st
 const BAR_WIDTH = 30;
 const REDRAW_MS = 100;
 
-/** A rough span, as an estimate deserves: `12 s`, `3 min`. */
-function estimate(ms: number): string {
+/** Formats the remaining time coarsely: `12 s`, `3 min`. */
+function formatEstimate(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
   return seconds < 100 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`;
 }
 
-/** A bar with an estimate on a terminal; nothing elsewhere. */
+/** A progress bar with the estimated remaining time. Prints nothing unless stderr is a terminal. */
 export interface Progress {
-  /** `done` runs; `note` is added, or stands in place of the estimate when all runs are done. */
+  /**
+   * Sets the number of finished runs. `note` is appended, and replaces the estimate once all runs are done.
+   */
   update(done: number, note?: string): void;
   clear(): void;
 }
 
-/** For so many runs, or for as many as begin in `timeMs`. */
+/** Starts a progress bar that is full after `runs` runs or after `timeMs`, whichever comes first. */
 export function startProgress(output: Output, runs: number, timeMs: number | null = null): Progress {
   if (output.err.isTTY !== true) return { update: () => {}, clear: () => {} };
   const startedAt = performance.now();
   let drawnAt = startedAt;
-  const textOf = (done: number, share: number, spentMs: number, note: string) => {
+  const textOf = (done: number, fraction: number, elapsedMs: number, note: string) => {
     const of = timeMs === null ? `of ${thousands(Math.max(done, runs))} runs` : 'runs';
-    const left = share < 1 ? `${estimate((spentMs / share) * (1 - share))} left` : '';
+    const left = fraction < 1 ? `${formatEstimate((elapsedMs / fraction) * (1 - fraction))} left` : '';
     return [`${thousands(done)} ${of}`, left, note].filter((part) => part !== '').join(', ');
   };
   return {
@@ -108,11 +113,11 @@ export function startProgress(output: Output, runs: number, timeMs: number | nul
       const now = performance.now();
       if (now - drawnAt < REDRAW_MS) return;
       drawnAt = now;
-      const spentMs = now - startedAt;
-      const share = Math.min(1, Math.max(done / runs, timeMs === null ? 0 : spentMs / timeMs));
-      const full = Math.floor(share * BAR_WIDTH);
+      const elapsedMs = now - startedAt;
+      const fraction = Math.min(1, Math.max(done / runs, timeMs === null ? 0 : elapsedMs / timeMs));
+      const full = Math.floor(fraction * BAR_WIDTH);
       const bar = '█'.repeat(full) + '░'.repeat(BAR_WIDTH - full);
-      output.err.write(`\r\x1b[K${bar} ${textOf(done, share, spentMs, note)}`);
+      output.err.write(`\r\x1b[K${bar} ${textOf(done, fraction, elapsedMs, note)}`);
     },
     clear() {
       if (drawnAt !== startedAt) output.err.write('\r\x1b[K');

@@ -1,4 +1,4 @@
-/** Serves the lab's page to this machine, until it is told to end. */
+/** Serves the lab on the loopback interface until interrupted. */
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,26 +8,26 @@ import { type Output, printText } from './printing.ts';
 import { UsageError } from './usageError.ts';
 
 const HOST = '127.0.0.1';
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   html: 'text/html; charset=utf-8',
   js: 'text/javascript; charset=utf-8',
 };
-/** A name of the page's own files: nothing else of the disk is served. */
-const FILE = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
+/** Allowed request paths. Nothing but the lab's own files is served from disk. */
+const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
 
-/** `pages` is the folder of the built page; without an exhibit it shows the example and the lessons. */
+/** `labFolder` holds the built lab. Without inputs, the page shows the built-in example and the lessons. */
 export async function serveLab(
-  exhibits: readonly LabInput[],
+  inputs: readonly LabInput[],
   port: number,
-  pages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
   if (interrupted.aborted) return;
-  const scripts = scriptsOf(exhibits);
-  const server = createServer((asked, answer) => respond(asked, answer, pages, scripts));
-  const own = await listen(server, port);
-  printText(output, `http://${HOST}:${own}/   Ctrl-C ends it`);
+  const scripts = scriptsOf(inputs);
+  const server = createServer((request, response) => respond(request, response, labFolder, scripts));
+  const boundPort = await listen(server, port);
+  printText(output, `http://${HOST}:${boundPort}/   Ctrl-C ends it`);
   await new Promise<void>((resolve) => {
     interrupted.addEventListener('abort', () => resolve(), { once: true });
   });
@@ -48,22 +48,25 @@ function listen(server: Server, port: number): Promise<number> {
   });
 }
 
-function respond(asked: IncomingMessage, answer: ServerResponse, pages: URL, scripts: Scripts): void {
-  // Another site whose name leads here must not read the cluster.
-  const isLocal = /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(asked.headers.host ?? '');
-  const path = new URL(asked.url ?? '/', 'http://localhost').pathname.slice(1) || 'index.html';
-  const [, ending] = FILE.exec(path) ?? [];
-  const body = !isLocal || ending === undefined ? null : (scripts.get(path) ?? read(pages, path));
+function respond(request: IncomingMessage, response: ServerResponse, labFolder: URL, scripts: Scripts): void {
+  // Check the Host header, so that another site cannot read the deployment through DNS rebinding.
+  const isLocal = /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '');
+  const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1) || 'index.html';
+  const [, extension] = ALLOWED_PATH.exec(path) ?? [];
+  const body =
+    !isLocal || extension === undefined ? null : (scripts.get(path) ?? readLabFile(labFolder, path));
   if (body === null) {
-    answer.writeHead(404, { 'content-type': 'text/plain' }).end('There is no such page.\n');
+    response.writeHead(404, { 'content-type': 'text/plain' }).end('There is no such page.\n');
     return;
   }
-  answer.writeHead(200, { 'content-type': TYPES[ending!], 'cache-control': 'no-store' }).end(body);
+  response
+    .writeHead(200, { 'content-type': CONTENT_TYPES[extension!], 'cache-control': 'no-store' })
+    .end(body);
 }
 
-function read(pages: URL, path: string): Buffer | null {
+function readLabFile(labFolder: URL, path: string): Buffer | null {
   try {
-    return readFileSync(new URL(path, pages));
+    return readFileSync(new URL(path, labFolder));
   } catch {
     return null;
   }

@@ -1,25 +1,25 @@
-/** A table that fills in above the bar while a study is played: on a terminal alone. */
+/** A table of interim study results, redrawn above the progress bar. Shown only on a terminal. */
 import type { Output, Progress } from './printing.ts';
 
 export interface TableProgress {
-  /** In place of the lines before. */
+  /** Replaces the previously shown lines. */
   show(lines: readonly string[]): void;
   clear(): void;
 }
 
 export function startTable({ err }: Output, progress: Progress): TableProgress {
-  let shown = 0;
+  let shownLines = 0;
   const clear = () => {
     progress.clear();
-    if (shown > 0) err.write(`\x1b[${shown}A\x1b[J`);
-    shown = 0;
+    if (shownLines > 0) err.write(`\x1b[${shownLines}A\x1b[J`);
+    shownLines = 0;
   };
   return {
     show(lines) {
       if (err.isTTY !== true) return;
       clear();
       err.write(`${lines.join('\n')}\n`);
-      shown = lines.length;
+      shownLines = lines.length;
     },
     clear,
   };

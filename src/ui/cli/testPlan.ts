@@ -1,4 +1,4 @@
-/** From options to what a search is to do. */
+/** Builds the search plan of `sentinelsim test` from its options. */
 
 import { catalogue } from '../../../properties/catalogue.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
@@ -15,44 +15,52 @@ import { askedApplications } from './arguments/deploymentOptions.ts';
 import { type TestRequest, USUAL_FAULTS } from './arguments/testArguments.ts';
 import { UsageError } from './usageError.ts';
 
-const GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
+const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
   crash: ['kill-master', 'kill', 'power-off'],
   partition: ['isolate', 'cut', 'cut-one-way'],
   operator: OPERATOR_KINDS,
 };
 const NO_FAULTS = 'none';
 
-/** Laws hold whatever operators do; what people ask of a deployment is about accidents. */
-function usualKinds(request: TestRequest): readonly FaultKind[] {
+/**
+ * Protocol properties must hold under operator commands too; a deployment is tested only against accidental
+ * faults.
+ */
+function defaultFaultKinds(request: TestRequest): readonly FaultKind[] {
   if (asksForLaws(request)) return FAULT_KINDS;
-  return FAULT_KINDS.filter((kind) => !GROUPS.operator!.includes(kind));
+  return FAULT_KINDS.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
 }
 
-/** Laws are judged instead of the deployment. */
+/** Whether the request checks protocol properties instead of the deployment. */
 export function asksForLaws({ laws, property }: TestRequest): boolean {
   return laws === true || property.length > 0;
 }
 
-function kindsOf(request: TestRequest): readonly FaultKind[] {
+function faultKindsOf(request: TestRequest): readonly FaultKind[] {
   const { faults } = request;
-  if (faults === undefined) return usualKinds(request);
+  if (faults === undefined) return defaultFaultKinds(request);
   if (faults.trim() === NO_FAULTS) return [];
   const words = faults.split(',').map((word) => word.trim());
-  return [...new Set(words.flatMap(kindsOfWord))];
+  return [...new Set(words.flatMap(parseFaultName))];
 }
 
-function kindsOfWord(word: string): readonly FaultKind[] {
-  if (Object.hasOwn(GROUPS, word)) return GROUPS[word]!;
+function parseFaultName(word: string): readonly FaultKind[] {
+  if (Object.hasOwn(FAULT_GROUPS, word)) return FAULT_GROUPS[word]!;
   const kind = FAULT_KINDS.find((name) => name === word);
   if (kind !== undefined) return [kind];
-  const known = [...Object.keys(GROUPS), ...FAULT_KINDS];
+  const known = [...Object.keys(FAULT_GROUPS), ...FAULT_KINDS];
   const found =
     word === NO_FAULTS ? 'none stands alone' : `there is no fault ${word === '' ? '(empty)' : word}`;
-  throw refusal('--faults', found, [...known, NO_FAULTS], suggestion(word, known));
+  throw invalidOptionError('--faults', found, [...known, NO_FAULTS], suggestion(word, known));
 }
 
-/** What was found, what was expected, and a way out, as diagnostics of files have them. */
-function refusal(option: string, found: string, expected: readonly string[], hint: string): UsageError {
+/** Builds a UsageError in the found/expected/try layout of file diagnostics. */
+function invalidOptionError(
+  option: string,
+  found: string,
+  expected: readonly string[],
+  hint: string,
+): UsageError {
   const lines = [
     `error: ${option}: ${found}`,
     ...labelled('  expected', wrap(`one of ${expected.join(', ')}`, PAGE_WIDTH - 12), 12),
@@ -61,53 +69,59 @@ function refusal(option: string, found: string, expected: readonly string[], hin
   return new UsageError(lines.join('\n'));
 }
 
-function described({ name, statement, holds, formula }: CataloguedProperty): Property {
+function toSearchProperty({ name, statement, holds, formula }: CataloguedProperty): Property {
   return { name, statement, holds, formula: formula ?? null };
 }
 
-/** The law of this name, as far as a search knows it. */
+/** Looks up a property by name and returns the fields that a search needs. */
 export function propertyNamed(name: string): Property {
-  return described(catalogued(name));
+  return toSearchProperty(catalogued(name));
 }
 
-/** The law of this name. */
+/**
+ * Looks up a property in the catalogue.
+ * @throws UsageError if the name is unknown.
+ */
 export function catalogued(name: string): CataloguedProperty {
   const property = catalogue.find((each) => each.name === name);
   if (property !== undefined) return property;
   const names = catalogue.map((each) => each.name);
-  throw refusal('--property', `there is no property ${name}`, names, suggestion(name, names));
+  throw invalidOptionError('--property', `there is no property ${name}`, names, suggestion(name, names));
 }
 
-/** The laws that a real Sentinel holds. */
+/** Returns the properties that real Sentinel satisfies. */
 export function lawsThatHold(): Property[] {
-  return catalogue.filter(({ holds }) => holds).map(described);
+  return catalogue.filter(({ holds }) => holds).map(toSearchProperty);
 }
 
 /**
- * Each fault alone, or what a scenario does itself, unless faults are named, or how many; laws are for whatever random
- * faults there are.
+ * Chooses the search space. Faults are random if `--faults`, `--max-faults` or a property is given. Otherwise
+ * a scenario with a timeline runs as written, and any other target gets each single fault in turn.
  */
-function spaceOf(request: TestRequest, base: PreparedRun): SearchPlan['space'] {
+function searchSpaceOf(request: TestRequest, base: PreparedRun): SearchPlan['space'] {
   const { faults, maxFaults } = request;
-  const hasLaws = asksForLaws(request);
-  if (!hasLaws && faults === undefined && maxFaults === undefined) {
-    const isPlayed = !base.isDeployment && base.scenario.timeline.length > 0;
-    return isPlayed ? { kind: 'around', base, kinds: [], maxFaults: 0 } : { kind: 'single', base };
+  const hasProperties = asksForLaws(request);
+  if (!hasProperties && faults === undefined && maxFaults === undefined) {
+    const hasTimeline = !base.isDeployment && base.scenario.timeline.length > 0;
+    return hasTimeline ? { kind: 'around', base, kinds: [], maxFaults: 0 } : { kind: 'single', base };
   }
-  const most = maxFaults ?? (hasLaws ? USUAL_FAULTS : 1);
-  return { kind: 'around', base, kinds: kindsOf(request), maxFaults: most };
+  const faultLimit = maxFaults ?? (hasProperties ? USUAL_FAULTS : 1);
+  return { kind: 'around', base, kinds: faultKindsOf(request), maxFaults: faultLimit };
 }
 
-/** @throws UsageError or InputError for what cannot be searched for. */
+/**
+ * Builds the search plan.
+ * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
+ */
 export function planOf(request: TestRequest, prepared: PreparedRun): SearchPlan {
-  const plain = asksForLaws(request) ? prepared : withApplications(prepared);
-  const base = writingThrough(plain, askedApplications(request, prepared));
-  const asked = [...new Set(request.property)].map(propertyNamed);
+  const withClients = asksForLaws(request) ? prepared : withApplications(prepared);
+  const base = writingThrough(withClients, askedApplications(request, prepared));
+  const requested = [...new Set(request.property)].map(propertyNamed);
   return {
-    space: spaceOf(request, base),
+    space: searchSpaceOf(request, base),
     seed: request.seed,
     questions: asksForLaws(request) ? [] : QUESTIONS.map(({ name }) => name),
-    properties: asked.length === 0 && request.laws ? lawsThatHold() : asked,
+    properties: requested.length === 0 && request.laws ? lawsThatHold() : requested,
     requirements:
       asksForLaws(request) && request.require.length === 0 ? [] : limitsFor(base, request.require),
   };

@@ -1,4 +1,4 @@
-/** The command line cannot be carried out as given: exit 2 with this text. */
+/** An invalid command line. The CLI prints the message and exits with status 2. */
 export class UsageError extends Error {
   constructor(message: string) {
     super(message);

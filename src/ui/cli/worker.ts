@@ -1,9 +1,12 @@
-/** A process that carries out one task after the other of the job that it is told first, until nobody listens any more. */
+/**
+ * Entry point of a worker process. The first message names the job; each later one is a task. Runs until the
+ * parent disconnects.
+ */
 import { on } from 'node:events';
 import type { Job, Reply } from '../../experiment/pool/pool.ts';
 import { tuneCollector } from './collector.ts';
 
-/** By name; loaded when they are asked for. */
+/** Task factories by job name, imported on demand. */
 const jobs = {
   run: async () => (await import('./commands/runCommand.ts')).told,
   compare: async () => (await import('./commands/compareCommand.ts')).observed,
@@ -22,12 +25,12 @@ function replyTo(task: never, perform: (task: never) => unknown): Reply {
 }
 
 tuneCollector();
-// They are meant for whoever has started it, and may still want answers.
+// These signals are meant for the parent, which may still need results while it shuts down.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => {});
 const messages = on(process, 'message', { close: ['disconnect'] });
 const [{ name, data }] = (await messages.next()).value as [Job<keyof typeof jobs, never>];
-const begin: (data: never) => (task: never) => unknown = await jobs[name]();
-const perform = begin(data);
-// Whoever asked may be gone: there is nobody left to tell.
+const createTask: (data: never) => (task: never) => unknown = await jobs[name]();
+const perform = createTask(data);
+// Send errors are ignored, because the parent may already have exited.
 for await (const [task] of messages)
   process.send!(replyTo(task as never, perform), undefined, undefined, () => {});

@@ -1,4 +1,4 @@
-/** The story of a run, moment by moment: the steps of `explain`, in the order of time. */
+/** Turns the explanation of a run into the lab's narration: a chronological list of steps. */
 import type { Explanation, Step } from '../../analysis/explain/explanation.ts';
 import { headlineOf, reasonOf } from './plainWords.ts';
 
@@ -9,42 +9,48 @@ export interface Sentence {
   readonly rule: string | null;
 }
 
-/** All that is told of one instant. */
+/** All sentences about one instant. */
 export interface Beat {
-  /** Ms after time zero. */
+  /** Time in ms after time zero. */
   readonly t: number;
   readonly sentences: readonly [Sentence, ...Sentence[]];
 }
 
-const SAME_MS = 0.5;
+const SAME_INSTANT_MS = 0.5;
 
-/** Most steps go on from the name of their node; some are sentences of their own. */
+/** Most step texts continue the node's name; those that are full sentences follow it after a colon. */
 function sentenceOf({ node, what, because, rule }: Step): Sentence {
   const { text, more = '', term = '' } = headlineOf(what);
-  const isWhole = /^(the|its|no|a|an|[A-Z]{3,})\b/.test(text);
+  const isFullSentence = /^(the|its|no|a|an|[A-Z]{3,})\b/.test(text);
   const reason = [more, reasonOf(because)].filter(Boolean).join('; ');
   return {
     node,
-    text: node === null ? text : `${node}${isWhole ? ': ' : ' '}${text}`,
+    text: node === null ? text : `${node}${isFullSentence ? ': ' : ' '}${text}`,
     because: term === '' ? reason : `${reason} (${term})`.trim(),
     rule,
   };
 }
 
 export function beatsOf({ findings }: Explanation, fromMs: number): Beat[] {
-  const steps = findings.flatMap(({ steps: own }) => own.filter(({ at }) => at !== null && at >= fromMs));
+  const steps = findings.flatMap(({ steps: findingSteps }) =>
+    findingSteps.filter(({ at }) => at !== null && at >= fromMs),
+  );
   steps.sort((a, b) => a.at! - b.at!);
-  const beats: { t: number; sentences: [Sentence, ...Sentence[]] }[] = [];
+  const narration: { t: number; sentences: [Sentence, ...Sentence[]] }[] = [];
   for (const step of steps) {
     const sentence = sentenceOf(step);
-    const last = beats.at(-1);
-    if (last === undefined || step.at! - last.t > SAME_MS) beats.push({ t: step.at!, sentences: [sentence] });
+    const last = narration.at(-1);
+    if (last === undefined || step.at! - last.t > SAME_INSTANT_MS)
+      narration.push({ t: step.at!, sentences: [sentence] });
     else if (!last.sentences.some(({ text }) => text === sentence.text)) last.sentences.push(sentence);
   }
-  return beats;
+  return narration;
 }
 
-/** What holds for the whole run: what would change it, what comes after its end. */
+/**
+ * Returns remarks about the run as a whole: what would happen after its end, and which settings would change
+ * the outcome.
+ */
 export function remarksOf({ findings }: Explanation): string[] {
   return findings.flatMap(({ subject, ahead, toChange }) => [
     ...(ahead === null ? [] : [`${subject}: ${ahead.text}`]),

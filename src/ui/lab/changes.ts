@@ -1,4 +1,4 @@
-/** Another past: a scenario with other values, and with more done to it. */
+/** What-if changes to a scenario: a different parameter value, extra timeline entries, or a removed node. */
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { entryWords } from '../../domain/document/actions/words.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -10,10 +10,13 @@ import { DIALS, type DialName } from './dials.ts';
 export type Change =
   | { readonly kind: 'value'; readonly dial: DialName; readonly value: number }
   | { readonly kind: 'entries'; readonly entries: readonly TimelineEntry[] }
-  /** This node has never been there. */
+  /** Removes the node from the deployment for the whole run. */
   | { readonly kind: 'without'; readonly node: string };
 
-/** A value is changed once: the last word counts. */
+/**
+ * Adds a change. A new parameter value replaces an earlier one, and the scenario's original value just
+ * removes it.
+ */
 export function withChange(changes: readonly Change[], change: Change, { scenario }: PreparedRun): Change[] {
   if (change.kind !== 'value') return [...changes, change];
   const others = changes.filter((each) => each.kind !== 'value' || each.dial !== change.dial);
@@ -26,12 +29,15 @@ export function changed(prepared: PreparedRun, changes: readonly Change[]): Prep
     if (change.kind === 'value') scenario = DIALS[change.dial].write(scenario, change.value);
     else if (change.kind === 'without')
       scenario = { ...scenario, deployment: withoutNode(scenario.deployment, change.node) };
-    else scenario = { ...scenario, timeline: inTime([...scenario.timeline, ...change.entries]) };
+    else scenario = { ...scenario, timeline: sortByTime([...scenario.timeline, ...change.entries]) };
   }
   return { ...prepared, scenario };
 }
 
-/** Without a master there is nothing to see, and what the scenario names must be there. */
+/**
+ * Whether a node can be removed: it must be a replica or one of several Sentinels, and the scenario must not
+ * refer to it.
+ */
 export function canBeWithout({ deployment, clients, timeline, expect }: Scenario, node: string): boolean {
   const { redis, sentinels } = deployment;
   const isReplica = redis.some(({ name, config }) => name === node && config.replicaof !== null);
@@ -41,7 +47,7 @@ export function canBeWithout({ deployment, clients, timeline, expect }: Scenario
   );
 }
 
-const inTime = (entries: readonly TimelineEntry[]) => [...entries].sort((a, b) => a.atUs - b.atUs);
+const sortByTime = (entries: readonly TimelineEntry[]) => [...entries].sort((a, b) => a.atUs - b.atUs);
 
 export function changeWords(change: Change): string {
   if (change.kind === 'entries')

@@ -1,22 +1,24 @@
-/** Values of a scenario that a reader may change, each for all nodes that have it. */
+/**
+ * The scenario parameters that a user can change in the lab. Each applies to all nodes that have the setting.
+ */
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { changeCount } from '../../domain/deployment/nodeChanges.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { count, setting } from '../../util/text/numbers.ts';
 
-interface Dial {
+interface Parameter {
   readonly label: string;
-  /** Empty: as many as there are, or a few more. */
+  /** Values to offer. Empty for node counts, which offer the current count and a few more. */
   readonly choices: readonly number[];
   text(value: number): string;
-  /** Null: nothing there has it. */
+  /** Returns the current value. Null if the parameter does not apply to the scenario. */
   read(scenario: Scenario): number | null;
   write(scenario: Scenario, value: number): Scenario;
 }
 
-const plain = (value: number) => String(value);
+const formatPlain = (value: number) => String(value);
 
-function counting(name: 'replicas' | 'sentinels'): Pick<Dial, 'write'> {
+function nodeCountParameter(name: 'replicas' | 'sentinels'): Pick<Parameter, 'write'> {
   return {
     write: (scenario, value) => {
       const result = changeCount(scenario.deployment, name, value);
@@ -27,11 +29,11 @@ function counting(name: 'replicas' | 'sentinels'): Pick<Dial, 'write'> {
   };
 }
 
-/** Of every master of every Sentinel. */
-function ofMasters(
+/** A parameter that is set for every master on every Sentinel. */
+function monitorParameter(
   label: string,
   key: 'downAfterMs' | 'failoverTimeoutMs' | 'quorum' | 'parallelSyncs',
-): Pick<Dial, 'label' | 'read' | 'write'> {
+): Pick<Parameter, 'label' | 'read' | 'write'> {
   return {
     label,
     read: ({ deployment }) => deployment.sentinels[0]?.config.masters[0]?.[key] ?? null,
@@ -45,11 +47,11 @@ function ofMasters(
   };
 }
 
-/** Of every server. */
-function ofServers(
+/** A parameter that is set on every Redis server. */
+function serverParameter(
   label: string,
   key: 'minReplicasToWrite' | 'minReplicasMaxLagSec',
-): Pick<Dial, 'label' | 'read' | 'write'> {
+): Pick<Parameter, 'label' | 'read' | 'write'> {
   return {
     label,
     read: ({ deployment: { redis } }) => (redis.find(isMaster) ?? redis[0])?.config[key] ?? null,
@@ -60,8 +62,8 @@ function ofServers(
   };
 }
 
-/** More nodes have a place only where all are on one flat net, by their names. */
-const isOpenNet = ({ wiring, addresses }: Deployment) =>
+/** Nodes can only be added if all are on one flat network and addressed by hostname. */
+const isFlatNetwork = ({ wiring, addresses }: Deployment) =>
   addresses.size === 0 && wiring.shared.size === 0 && wiring.networks.size === 0;
 
 const isMaster = ({ config }: RedisNode) => config.replicaof === null;
@@ -73,24 +75,28 @@ export const DIALS = {
   'down-after': {
     choices: [500, 1000, 2000, 3000, 5000, 10_000, 30_000],
     text: setting,
-    ...ofMasters('down-after-milliseconds', 'downAfterMs'),
+    ...monitorParameter('down-after-milliseconds', 'downAfterMs'),
   },
-  quorum: { choices: [1, 2, 3, 4, 5], text: plain, ...ofMasters('quorum', 'quorum') },
+  quorum: { choices: [1, 2, 3, 4, 5], text: formatPlain, ...monitorParameter('quorum', 'quorum') },
   'failover-timeout': {
     choices: [1000, 5000, 10_000, 20_000, 60_000, 180_000],
     text: setting,
-    ...ofMasters('failover-timeout', 'failoverTimeoutMs'),
+    ...monitorParameter('failover-timeout', 'failoverTimeoutMs'),
   },
-  'parallel-syncs': { choices: [1, 2, 4], text: plain, ...ofMasters('parallel-syncs', 'parallelSyncs') },
+  'parallel-syncs': {
+    choices: [1, 2, 4],
+    text: formatPlain,
+    ...monitorParameter('parallel-syncs', 'parallelSyncs'),
+  },
   'min-replicas': {
     choices: [0, 1, 2],
-    text: plain,
-    ...ofServers('min-replicas-to-write', 'minReplicasToWrite'),
+    text: formatPlain,
+    ...serverParameter('min-replicas-to-write', 'minReplicasToWrite'),
   },
   'max-lag': {
     choices: [2, 3, 5, 10, 20],
     text: (value) => `${value} s`,
-    ...ofServers('min-replicas-max-lag', 'minReplicasMaxLagSec'),
+    ...serverParameter('min-replicas-max-lag', 'minReplicasMaxLagSec'),
   },
   replicas: {
     label: 'replicas',
@@ -98,16 +104,16 @@ export const DIALS = {
     text: (value) => count(value, 'replica'),
     read: ({ deployment }) => {
       const replicas = deployment.redis.filter((node) => !isMaster(node)).length;
-      return replicas > 0 && isOpenNet(deployment) && hasOneMaster(deployment) ? replicas : null;
+      return replicas > 0 && isFlatNetwork(deployment) && hasOneMaster(deployment) ? replicas : null;
     },
-    ...counting('replicas'),
+    ...nodeCountParameter('replicas'),
   },
   sentinels: {
     label: 'Sentinels',
     choices: [],
     text: (value) => count(value, 'Sentinel'),
-    read: ({ deployment }) => (isOpenNet(deployment) ? deployment.sentinels.length : null),
-    ...counting('sentinels'),
+    read: ({ deployment }) => (isFlatNetwork(deployment) ? deployment.sentinels.length : null),
+    ...nodeCountParameter('sentinels'),
   },
   latency: {
     label: 'latency of the network, one way',
@@ -116,7 +122,7 @@ export const DIALS = {
     read: ({ network }) => network.latencyUs ?? DEFAULT_LATENCY_US,
     write: (scenario, value) => ({ ...scenario, network: { ...scenario.network, latencyUs: value } }),
   },
-} as const satisfies Record<string, Dial>;
+} as const satisfies Record<string, Parameter>;
 
 export type DialName = keyof typeof DIALS;
 
@@ -124,16 +130,20 @@ export function isDial(name: string): name is DialName {
   return Object.hasOwn(DIALS, name);
 }
 
-/** Fewer nodes would take away whom the timeline names. */
-const MORE = 3;
+/**
+ * Maximum number of nodes to add. Lower counts are not offered, because the timeline may refer to the removed
+ * nodes.
+ */
+const MAX_EXTRA_NODES = 3;
 
-/** The usual choices, and what the scenario has. */
+/** Returns the values to offer: the standard choices and the scenario's own value. */
 export function choicesOf(name: DialName, scenario: Scenario): number[] {
-  const dial: Dial = DIALS[name];
-  const own = dial.read(scenario);
-  if (own === null) return [];
-  if (dial.choices.length === 0) return Array.from({ length: MORE + 1 }, (_, more) => own + more);
-  const most = name === 'quorum' ? scenario.deployment.sentinels.length : Number.POSITIVE_INFINITY;
-  const usual = dial.choices.filter((value) => value <= most);
-  return [...new Set([...usual, own])].sort((a, b) => a - b);
+  const parameter: Parameter = DIALS[name];
+  const current = parameter.read(scenario);
+  if (current === null) return [];
+  if (parameter.choices.length === 0)
+    return Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, extra) => current + extra);
+  const max = name === 'quorum' ? scenario.deployment.sentinels.length : Number.POSITIVE_INFINITY;
+  const standard = parameter.choices.filter((value) => value <= max);
+  return [...new Set([...standard, current])].sort((a, b) => a - b);
 }

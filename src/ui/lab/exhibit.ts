@@ -1,47 +1,55 @@
-/** What the page opens with: a run, what is asked of it, and where to look. */
+/**
+ * The input of the lab page: a run, the text that introduces it, and the initial view. Serialized into share
+ * links.
+ */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
 import type { Change } from './changes.ts';
 
-/** What the reader may expect, before the run answers. */
+/** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
   readonly choices: readonly { readonly text: string; readonly isTrue: boolean }[];
-  /** Said once one is chosen; of the run as it was. */
+  /** Explanation shown after the user has chosen. It applies only to the unchanged run. */
   readonly answer: string;
 }
 
-interface Framing {
+interface LabInputBase {
   readonly title: string;
-  /** Paragraphs; `{down-after}` stands for a value that can be changed there. */
+  /** Introductory text. A placeholder such as `{down-after}` becomes a button that changes that parameter. */
   readonly ask: string;
   readonly prediction: Prediction | null;
   readonly seed: number;
-  /** The span that is shown first, in ms after time zero; null: the first failover, or the whole run. */
+  /**
+   * Initial timeline range, in ms after time zero. Null shows the first failover, or the whole run if there
+   * is none.
+   */
   readonly view: readonly [number, number] | null;
-  /** Where the reader is put, in ms after time zero; null: just before what is told begins. */
+  /**
+   * Initial playback position, in ms after time zero. Null starts just before the first failover or fault.
+   */
   readonly at: number | null;
   readonly changes: readonly Change[];
 }
 
-/** A run that the page plays. */
-export interface PlayedExhibit extends Framing {
+/** A scenario that the page simulates. */
+export interface PlayedExhibit extends LabInputBase {
   readonly prepared: PreparedRun;
 }
 
-/** A run that happened elsewhere: nobody can play it again, or change it. */
-export interface ToldExhibit extends Framing {
+/** A run recorded elsewhere, held in `told`. It cannot be simulated again or changed. */
+export interface ToldExhibit extends LabInputBase {
   readonly prepared: null;
   readonly told: ExplainableRun;
 }
 
 export type LabInput = PlayedExhibit | ToldExhibit;
 
-/** An exhibit in the page's list, and the file that has it. */
+/** An entry in the page's list of lessons or runs. `file` is the script that holds the input. */
 export interface Listed {
   readonly title: string;
   readonly file: string;
 }
 
-/** What the page's list is of. */
+/** Whether the page's list holds lessons or runs. */
 export type ListedKind = 'Lesson' | 'Run';

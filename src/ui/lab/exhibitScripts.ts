@@ -1,31 +1,36 @@
-/** Exhibits as the scripts that the page loads: unlike data, those load from `file://` too. */
+/**
+ * Wraps lab inputs in scripts, because a page opened from `file://` can load scripts but cannot fetch data.
+ */
 import { plainText } from '../../util/text/plainText.ts';
 import type { LabInput, Listed, ListedKind } from './exhibit.ts';
 
-/** The script that hands an exhibit to the page. */
-export function exhibitScript(exhibit: LabInput): string {
-  return `sentinelsimLab.exhibit(${JSON.stringify(plainText(exhibit))});\n`;
+/** Returns a script that passes one input to the page. */
+export function exhibitScript(input: LabInput): string {
+  return `sentinelsimLab.exhibit(${JSON.stringify(plainText(input))});\n`;
 }
 
-/** The script that tells the page what there is to choose from. */
-export function listScript(all: readonly Listed[], kind: ListedKind): string {
-  return `sentinelsimLab.list(${JSON.stringify(all)}, ${JSON.stringify(kind)});\n`;
+/** Returns a script that passes the list of lessons or runs to the page. */
+export function listScript(entries: readonly Listed[], kind: ListedKind): string {
+  return `sentinelsimLab.list(${JSON.stringify(entries)}, ${JSON.stringify(kind)});\n`;
 }
 
-/** Path → text, in place of the page's own file of that name. */
+/** Script texts by path. Each takes precedence over the built lab's file of that name. */
 export type Scripts = ReadonlyMap<string, string>;
 
-/** The first is shown at once; several are also in the page's list, in place of the lessons. */
-export function scriptsOf(exhibits: readonly LabInput[]): Scripts {
-  const [first] = exhibits;
+/**
+ * Returns the scripts for the inputs. The first input opens at once; if there are several, they replace the
+ * list of lessons.
+ */
+export function scriptsOf(inputs: readonly LabInput[]): Scripts {
+  const [first] = inputs;
   if (first === undefined) return new Map();
   const start = ['start.js', exhibitScript(first)] as const;
-  if (exhibits.length === 1) return new Map([start]);
-  const files = exhibits.map((exhibit, place) => ({ exhibit, file: `runs/${place + 1}.js` }));
-  const list = files.map(({ exhibit: { title }, file }): Listed => ({ title, file }));
+  if (inputs.length === 1) return new Map([start]);
+  const files = inputs.map((input, index) => ({ input, file: `runs/${index + 1}.js` }));
+  const list = files.map(({ input: { title }, file }): Listed => ({ title, file }));
   return new Map([
     start,
     ['lessons.js', listScript(list, 'Run')],
-    ...files.map(({ exhibit, file }) => [file, exhibitScript(exhibit)] as const),
+    ...files.map(({ input, file }) => [file, exhibitScript(input)] as const),
   ]);
 }

@@ -1,4 +1,7 @@
-/** The page's second script, which has to do with files: reads deployments that are dropped there, writes scenarios. */
+/**
+ * Entry point of `files.js`, which the page loads on demand to read dropped files and to export scenarios.
+ * The page calls it through the global `sentinelsimFiles`, so the exports must match `FileSupport`.
+ */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { counterexampleText } from '../../input/load/counterexampleFile.ts';
@@ -10,26 +13,31 @@ import { mount } from './shims/fs.ts';
 
 export interface Files {
   scenarioText(run: PreparedRun, seed: number): string;
-  /** Path → content; a text is what is wrong with them. */
+  /** Loads a lab input from file contents keyed by path. Returns an error message if that fails. */
   read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
 }
 
-/** What stands for a password, see `withoutSecrets`. */
-const HIDDEN = /\bsecret-\d+\b/;
+/** Matches the placeholders that `withoutSecrets` puts in place of passwords. */
+const SECRET_PLACEHOLDER = /\bsecret-\d+\b/;
 
-/** The whole run as a person would write it: nodes with the lines of their configurations, faults, clients. */
+/**
+ * Formats the run as a self-contained scenario file: nodes with their configuration lines, faults and
+ * clients.
+ */
 export function scenarioText({ scenario, isDeployment }: PreparedRun, seed: number): string {
   const { name, about } = scenario;
   const saved = isDeployment ? { ...scenario, failoverTest: true as const } : scenario;
-  const again = `sentinelsim run ${name}.yaml --seed ${seed}`;
+  const command = `sentinelsim run ${name}.yaml --seed ${seed}`;
   const text = (head: readonly string[]) =>
     counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head });
-  const plain = text([again]);
-  return HIDDEN.test(plain) ? text([again, 'secret-1 and the like stand for your passwords.']) : plain;
+  const plain = text([command]);
+  return SECRET_PLACEHOLDER.test(plain)
+    ? text([command, 'secret-1 and the like stand for your passwords.'])
+    : plain;
 }
 
-/** A folder, or a file that is alone. */
-function targetIn(paths: readonly string[]): string {
+/** Chooses the path to load: the only file, else the common top folder, else the root. */
+function targetPathOf(paths: readonly string[]): string {
   if (paths.length === 1) return paths[0]!;
   const [top = ''] = paths[0]!.split('/');
   return paths.every((path) => path.startsWith(`${top}/`)) ? top : '.';
@@ -38,7 +46,7 @@ function targetIn(paths: readonly string[]): string {
 export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string {
   mount(files);
   try {
-    const target = targetIn([...files.keys()]);
+    const target = targetPathOf([...files.keys()]);
     return isRunDocument(target) ? documentExhibit(target, null) : ownExhibit(prepare(target), 1);
   } catch (error) {
     return error instanceof Error ? error.message : String(error);

@@ -1,4 +1,7 @@
-/** A lesson is a Markdown file that names its scenario: a question, a few predictions to choose from, and what to make of the answer. */
+/**
+ * Loads a lesson: a Markdown file with front matter that names a scenario, then a question, answer choices
+ * and an explanation.
+ */
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -11,42 +14,42 @@ import type { PlayedExhibit, Prediction } from './exhibit.ts';
 import { momentMs } from './moments.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
-const moment = z
+const timeSchema = z
   .string()
   .refine((text) => momentMs(text) !== null, { error: 'a moment is expected, such as -0.5s or 12s' });
 
-const headSchema = z.strictObject({
+const frontMatterSchema = z.strictObject({
   scenario: z.string(),
   seed: z.coerce.number().int().min(0).optional(),
-  from: moment.optional(),
-  to: moment.optional(),
-  at: moment.optional(),
+  from: timeSchema.optional(),
+  to: timeSchema.optional(),
+  at: timeSchema.optional(),
 });
 
-/** `- [x] true` and `- [ ] false`. */
+/** An answer choice: `- [x] correct` or `- [ ] wrong`. */
 const CHOICE = /^- \[([ x])\] (.+)$/;
 
-interface Parts {
+interface ParsedLesson {
   readonly head: YamlNode;
   readonly title: string;
   readonly ask: string;
   readonly prediction: Prediction | null;
 }
 
-function partsOf(text: string, file: string): Parts {
+function parseLesson(text: string, file: string): ParsedLesson {
   const problems: Problems = [];
-  const [, headText, body = ''] =
+  const [, frontMatterText, body = ''] =
     /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll('\r\n', '\n')) ?? [];
-  if (headText === undefined) {
+  if (frontMatterText === undefined) {
     addError(problems, startOf(file), 'the lesson names no scenario', {
       expected: 'lines between --- and ---, with scenario: <path>',
     });
     throw inputError(problems);
   }
-  // One line above, so that positions are those of the file.
-  const head = readYaml(`\n${headText}`, file, problems);
-  if (head !== null) check(headSchema, head, problems);
-  const firstLine = headText.split('\n').length + 2;
+  // The leading newline replaces the `---` line, so that line numbers match the file.
+  const head = readYaml(`\n${frontMatterText}`, file, problems);
+  if (head !== null) check(frontMatterSchema, head, problems);
+  const firstLine = frontMatterText.split('\n').length + 2;
   const blocks = blocksOf(body);
   const title = blocks.find((block) => block.startsWith('# '))?.slice(2) ?? '';
   if (title === '')
@@ -65,14 +68,17 @@ function partsOf(text: string, file: string): Parts {
         },
       );
   throwErrors(problems);
-  const choices = blocks.findIndex((block) => CHOICE.test(block.split('\n')[0]!));
-  const asked = blocks.slice(0, choices < 0 ? undefined : choices).filter((block) => !block.startsWith('# '));
-  const prediction = choices < 0 ? null : predictionOf(blocks[choices]!, blocks.slice(choices + 1));
-  return { head: head!, title, ask: asked.map(unfolded).join(' '), prediction };
+  const choicesIndex = blocks.findIndex((block) => CHOICE.test(block.split('\n')[0]!));
+  const introBlocks = blocks
+    .slice(0, choicesIndex < 0 ? undefined : choicesIndex)
+    .filter((block) => !block.startsWith('# '));
+  const prediction =
+    choicesIndex < 0 ? null : predictionOf(blocks[choicesIndex]!, blocks.slice(choicesIndex + 1));
+  return { head: head!, title, ask: introBlocks.map(joinLines).join(' '), prediction };
 }
 
 const blocksOf = (text: string) => text.trim().split(/\n\s*\n/);
-const unfolded = (block: string) => block.replaceAll(/\s*\n\s*/g, ' ');
+const joinLines = (block: string) => block.replaceAll(/\s*\n\s*/g, ' ');
 const lineOf = (text: string, piece: string) => text.slice(0, text.indexOf(piece)).split('\n').length;
 
 function predictionOf(list: string, after: readonly string[]): Prediction {
@@ -80,10 +86,10 @@ function predictionOf(list: string, after: readonly string[]): Prediction {
     const [, mark, text] = CHOICE.exec(line) ?? [];
     return text === undefined ? [] : [{ text, isTrue: mark === 'x' }];
   });
-  return { choices, answer: after.map(unfolded).join(' ') };
+  return { choices, answer: after.map(joinLines).join(' ') };
 }
 
-/** Reads a lesson, and the scenario that it names by `prepare`. */
+/** Reads a lesson file and loads its scenario with `prepare`. */
 export function loadLesson(file: string, prepare: (path: string) => PreparedRun): PlayedExhibit {
   const opened = readYamlText(file);
   if ('error' in opened) {
@@ -91,10 +97,10 @@ export function loadLesson(file: string, prepare: (path: string) => PreparedRun)
     addError(problems, startOf(file), opened.error, { expected: 'a readable text file', hint: opened.hint });
     throw inputError(problems);
   }
-  const { head, title, ask, prediction } = partsOf(opened.text, file);
+  const { head, title, ask, prediction } = parseLesson(opened.text, file);
   const prepared = withoutSecrets(prepare(join(dirname(file), childText(head, 'scenario')!)));
-  const at = (key: string) => momentMs(childText(head, key) ?? '');
-  const [from, to] = [at('from'), at('to')];
+  const timeMsOf = (key: string) => momentMs(childText(head, key) ?? '');
+  const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   return {
     title,
     ask,
@@ -102,7 +108,7 @@ export function loadLesson(file: string, prepare: (path: string) => PreparedRun)
     prepared,
     seed: Number(childText(head, 'seed') ?? 1),
     view: from === null || to === null ? null : [from, to],
-    at: at('at') ?? -500,
+    at: timeMsOf('at') ?? -500,
     changes: [],
   };
 }

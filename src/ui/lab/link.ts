@@ -1,11 +1,11 @@
-/** An exhibit as the end of an address, which holds all of it. */
+/** Encodes a whole lab input in a URL fragment (deflate, then base64url), and decodes it again. */
 
 import { fromPlainText, plainText } from '../../util/text/plainText.ts';
 import type { LabInput } from './exhibit.ts';
 
 const PREFIX = '#run=';
 
-async function through(
+async function pipeBytes(
   stream: CompressionStream | DecompressionStream,
   bytes: string | Uint8Array<ArrayBuffer>,
 ): Promise<Uint8Array> {
@@ -13,17 +13,17 @@ async function through(
   return new Uint8Array(await new Response(piped).arrayBuffer());
 }
 
-export async function linkText(exhibit: LabInput): Promise<string> {
-  const bytes = await through(new CompressionStream('deflate-raw'), plainText(exhibit));
-  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return PREFIX + btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+export async function linkText(input: LabInput): Promise<string> {
+  const bytes = await pipeBytes(new CompressionStream('deflate-raw'), plainText(input));
+  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return PREFIX + btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Null: the address names no run. */
+/** Decodes a URL fragment. Null if it does not start with `#run=`. */
 export async function readLink(hash: string): Promise<LabInput | null> {
   if (!hash.startsWith(PREFIX)) return null;
-  const letters = atob(hash.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
-  const text = new TextDecoder().decode(await through(new DecompressionStream('deflate-raw'), bytes));
+  const binary = atob(hash.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
+  const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
+  const text = new TextDecoder().decode(await pipeBytes(new DecompressionStream('deflate-raw'), bytes));
   return fromPlainText<LabInput>(text);
 }

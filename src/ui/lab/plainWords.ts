@@ -1,19 +1,22 @@
 /**
- * What `explain` says in the words of Redis, as somebody reads it who has never seen a Sentinel: a headline, and the rest for whoever
- * wants to know more. Nothing is added to what was said.
+ * Rewords the output of `explain` for readers who are new to Sentinel: a plain headline plus optional
+ * details. The rewording adds no new facts.
  */
 
 export interface Headline {
-  /** Goes on from the name of the node. */
+  /** The headline, phrased to follow the node's name. */
   readonly text: string;
-  /** Figures and details; empty: the headline says it all. */
+  /** Figures and details that the headline omits. */
   readonly more?: string;
-  /** What Redis calls it. */
+  /** The Redis term, such as SDOWN. */
   readonly term?: string;
 }
 
-/** How attempts of a client end, followed by "for 62 writes"; of those that a server refuses the kind says enough. */
-const FAILURES: Readonly<Record<string, string>> = {
+/**
+ * Phrases for client-side errors, to be followed by "for 62 writes". Errors from a server are shown by their
+ * code instead.
+ */
+const CLIENT_ERROR_PHRASES: Readonly<Record<string, string>> = {
   NOMASTER: 'finds no master',
   NOREPLICA: 'finds nobody to read from',
   TIMEOUT: 'gets no answer',
@@ -22,16 +25,19 @@ const FAILURES: Readonly<Record<string, string>> = {
   UNREACHABLE: 'cannot connect',
 };
 
-function failure(kind: string, howMany: string): Headline {
-  const known = FAILURES[kind];
+function clientErrorHeadline(kind: string, howMany: string): Headline {
+  const known = CLIENT_ERROR_PHRASES[kind];
   const times = howMany.endsWith('run') ? `, ${howMany}` : ` for ${howMany}`;
   return known === undefined
     ? { text: `is refused (${kind})${times}` }
     : { text: `${known}${times}`, term: kind };
 }
 
-const RETELLINGS: readonly (readonly [RegExp, (...words: string[]) => Headline])[] = [
-  [/^([A-Z]+), ([\d,]+ (?:writes?|calls?|in the whole run))$/, (kind, howMany) => failure(kind!, howMany!)],
+const HEADLINE_REWRITES: readonly (readonly [RegExp, (...groups: string[]) => Headline])[] = [
+  [
+    /^([A-Z]+), ([\d,]+ (?:writes?|calls?|in the whole run))$/,
+    (kind, howMany) => clientErrorHeadline(kind!, howMany!),
+  ],
   [/^holds (\S+) for down \(SDOWN\)$/, (host) => ({ text: `thinks that ${host} is down`, term: 'SDOWN' })],
   [
     /^the quorum is reached \(ODOWN\): (\d+) says? so, (\d+) needed$/,
@@ -56,26 +62,26 @@ const RETELLINGS: readonly (readonly [RegExp, (...words: string[]) => Headline])
   [/^(is elected): (.+)$/, (text, votes) => ({ text: `${text} to lead the failover`, more: votes! })],
   [/^(cut off.*): (.+) \| (.+)$/, (cut, some, others) => ({ text: `${cut}: ${some} from ${others}` })],
   [/^(the cut is healed: .+)$/, (text) => ({ text: text! })],
-  // Everything else is a sentence, and perhaps what belongs to it.
+  // Fallback: the text before the first colon is the headline, and the rest is the details.
   [/^([^:]+): (.+)$/s, (text, more) => ({ text: text!, more: more! })],
 ];
 
-export function headlineOf(what: string): Headline {
-  for (const [pattern, retell] of RETELLINGS) {
-    const [, ...words] = pattern.exec(what) ?? [];
-    if (words.length > 0) return retell(...words);
+export function headlineOf(stepText: string): Headline {
+  for (const [pattern, rewrite] of HEADLINE_REWRITES) {
+    const [, ...groups] = pattern.exec(stepText) ?? [];
+    if (groups.length > 0) return rewrite(...groups);
   }
-  return { text: what };
+  return { text: stepText };
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const REASON_REWRITES: Readonly<Record<string, string>> = {
   'SLAVEOF NO ONE': 'the leader told it to, with SLAVEOF NO ONE',
 };
 
-export const reasonOf = (because: string) => REASONS[because] ?? because;
+export const reasonOf = (because: string) => REASON_REWRITES[because] ?? because;
 
-/** Most words of `sights.ts` go on from the name of their node; these do not. */
-const AFTER_A_NAME: readonly (readonly [RegExp, string])[] = [
+/** Rewrites for those node labels that would not form a sentence after the node's name. */
+const LABEL_REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^(?=dead|ready)/, 'is '],
   [/^(?=no link)/, 'has '],
   [/^replica$/, 'has no master'],
@@ -85,7 +91,7 @@ const AFTER_A_NAME: readonly (readonly [RegExp, string])[] = [
   [/^ODOWN: /, 'has the quorum (ODOWN): '],
 ];
 
-export function wordsAfterName(words: string): string {
-  const [pattern, start] = AFTER_A_NAME.find(([each]) => each.test(words)) ?? ['', ''];
-  return words.replace(pattern, start);
+export function wordsAfterName(label: string): string {
+  const [pattern, replacement] = LABEL_REWRITES.find(([each]) => each.test(label)) ?? ['', ''];
+  return label.replace(pattern, replacement);
 }

@@ -1,4 +1,7 @@
-/** What a run document holds beside what happened: the scenario with its deployment, so that anybody can play it again. */
+/**
+ * Embeds the scenario and its deployment, without passwords, under the key `played` of a run result, so that
+ * the run can be repeated.
+ */
 
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -11,12 +14,15 @@ export function playedText(prepared: PreparedRun): string {
   return plainText(withoutSecrets(prepared));
 }
 
-/** The document in JSON; `played` is what {@link playedText} gives. */
-export function documentText(document: RunDocument, played: string): string {
-  return `${JSON.stringify(document).slice(0, -1)},"played":${played}}`;
+/** Serializes the run result as JSON. `scenarioJson` comes from {@link embeddedScenarioJson}. */
+export function documentText(document: RunDocument, scenarioJson: string): string {
+  return `${JSON.stringify(document).slice(0, -1)},"played":${scenarioJson}}`;
 }
 
-/** Null: nothing can be played, or another version did, whose clusters may have been described in other words. */
+/**
+ * Returns the embedded scenario. Null if there is none, or if another version wrote it, whose format may
+ * differ.
+ */
 export function playedIn({ source, played }: ExplainableRun): PreparedRun | null {
   if (played === undefined || source !== `sentinelsim ${VERSION}`) return null;
   return fromPlainText<PreparedRun>(JSON.stringify(played));

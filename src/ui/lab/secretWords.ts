@@ -1,106 +1,120 @@
-/** Passwords in commands, as somebody types them in a timeline or at redis-cli. */
+/**
+ * Replaces the passwords in Redis commands and redis-cli arguments, as they appear in a scenario's timeline.
+ */
 import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
 import { parseCli } from '../../domain/redis-cli/cliOptions.ts';
 import { quotedText, wordsOf } from '../../util/text/quotedWords.ts';
 
-/** What a password is called from now on. */
+/** Maps a password to its replacement. */
 export type Rename = (text: string) => string;
-type Words = readonly string[];
+type Args = readonly string[];
 
-/** Directives and options that hold one. */
+/** Whether a directive or option of this name holds a password. */
 export const isSecretName = (name: string) => /pass|auth$/i.test(name);
 
-/** In a rule of a user: `>password`, `#digest`, beside rules that are no secret. */
-const SECRET_RULE = /^([><#!])(.+)$/s;
+/** Matches the ACL rules that hold a secret, such as `>password` and `#digest`. */
+const SECRET_ACL_RULE = /^([><#!])(.+)$/s;
 
-export function ruleWithout(rule: string, rename: Rename): string {
-  const [, sign = '', secret] = SECRET_RULE.exec(rule) ?? [];
-  return secret === undefined ? rule : sign + rename(secret);
+export function ruleWithout(rule: string, redact: Rename): string {
+  const [, sign = '', secret] = SECRET_ACL_RULE.exec(rule) ?? [];
+  return secret === undefined ? rule : sign + redact(secret);
 }
 
-const at = (words: Words, places: readonly number[], rename: Rename) =>
-  words.map((word, place) => (places.includes(place) ? rename(word) : word));
+const redactAt = (words: Args, indexes: readonly number[], redact: Rename) =>
+  words.map((word, index) => (indexes.includes(index) ? redact(word) : word));
 
-/** Name, value, name, value, from a place on. */
-function pairsFrom(start: number, words: Words, rename: Rename): string[] {
-  return words.map((word, place) =>
-    place > start && (place - start) % 2 === 1 && isSecretName(words[place - 1]!) ? rename(word) : word,
+/** Redacts the secret values in name-value pairs that begin at index `start`. */
+function redactPairs(start: number, words: Args, redact: Rename): string[] {
+  return words.map((word, index) =>
+    index > start && (index - start) % 2 === 1 && isSecretName(words[index - 1]!) ? redact(word) : word,
   );
 }
 
-/** `AUTH` among the options of a command, followed by so many words, of which the last is the password. */
-function afterOption(words: Words, options: Readonly<Record<string, number>>, rename: Rename): string[] {
-  const places = words.flatMap((word, place) => {
-    const length = options[word.toUpperCase()];
-    return length === undefined ? [] : [place + length];
+/**
+ * Redacts passwords in options such as `AUTH user password`. `options` maps an option to the password's
+ * offset from it.
+ */
+function redactAfterOption(words: Args, options: Readonly<Record<string, number>>, redact: Rename): string[] {
+  const indexes = words.flatMap((word, index) => {
+    const offset = options[word.toUpperCase()];
+    return offset === undefined ? [] : [index + offset];
   });
-  return at(words, places, rename);
+  return redactAt(words, indexes, redact);
 }
 
-/** By the first word; each is given what follows it. */
-const COMMANDS: Readonly<Record<string, (args: Words, rename: Rename) => readonly string[]>> = {
-  AUTH: (args, rename) => at(args, [args.length - 1], rename),
-  HELLO: (args, rename) => afterOption(args, { AUTH: 2 }, rename),
-  MIGRATE: (args, rename) => afterOption(args, { AUTH: 1, AUTH2: 2 }, rename),
-  CONFIG: (args, rename) => (/^set$/i.test(args[0] ?? '') ? pairsFrom(1, args, rename) : args),
-  SENTINEL(args, rename) {
-    if (/^set$/i.test(args[0] ?? '')) return pairsFrom(2, args, rename);
-    return /^config$/i.test(args[0] ?? '') ? pairsFrom(2, args, rename) : args;
+/** Redactors by command name. Each receives the arguments after the name. */
+const REDACTORS: Readonly<Record<string, (args: Args, redact: Rename) => readonly string[]>> = {
+  AUTH: (args, redact) => redactAt(args, [args.length - 1], redact),
+  HELLO: (args, redact) => redactAfterOption(args, { AUTH: 2 }, redact),
+  MIGRATE: (args, redact) => redactAfterOption(args, { AUTH: 1, AUTH2: 2 }, redact),
+  CONFIG: (args, redact) => (/^set$/i.test(args[0] ?? '') ? redactPairs(1, args, redact) : args),
+  SENTINEL(args, redact) {
+    if (/^set$/i.test(args[0] ?? '')) return redactPairs(2, args, redact);
+    return /^config$/i.test(args[0] ?? '') ? redactPairs(2, args, redact) : args;
   },
-  ACL: (args, rename) =>
-    /^setuser$/i.test(args[0] ?? '') ? args.map((rule) => ruleWithout(rule, rename)) : args,
+  ACL: (args, redact) =>
+    /^setuser$/i.test(args[0] ?? '') ? args.map((rule) => ruleWithout(rule, redact)) : args,
 };
 
-/** A name that neither Redis nor the configuration knows was given by a `rename-command` elsewhere: what follows it shows which it is. */
-function commandOf(name: string, args: Words, names: CommandNames): string {
+/**
+ * Returns the key in `REDACTORS` for a command, or '' if there is none. An unknown name may come from a
+ * `rename-command` in another configuration, so the command is then guessed from its arguments.
+ */
+function identifyCommand(name: string, args: Args, names: CommandNames): string {
   const command = knownCommand(names, name) ?? name.toUpperCase();
-  if (Object.hasOwn(COMMANDS, command)) return command;
+  if (Object.hasOwn(REDACTORS, command)) return command;
   if (knownCommand(names, name) !== null) return '';
   if (/^setuser$/i.test(args[0] ?? '')) return 'ACL';
   if (/^set$/i.test(args[0] ?? '')) return 'CONFIG';
   return args.length === 1 || args.length === 2 ? 'AUTH' : '';
 }
 
-/** `names`: what the servers of the deployment call their commands. */
-export function commandWithout([name, ...args]: Words, rename: Rename, names: CommandNames): string[] {
+/**
+ * Redacts one command. `names` holds the command names of the deployment's servers, after any
+ * `rename-command`.
+ */
+export function commandWithout([name, ...args]: Args, redact: Rename, names: CommandNames): string[] {
   if (name === undefined) return [];
-  const command = commandOf(name, args, names);
-  return [name, ...(command === '' ? args : COMMANDS[command]!(args, rename))];
+  const command = identifyCommand(name, args, names);
+  return [name, ...(command === '' ? args : REDACTORS[command]!(args, redact))];
 }
 
-/** `redis://user:password@host`. */
-const IN_ADDRESS = /^(rediss?:\/\/(?:[^:@/]*:)?)([^@/]+)(?=@)/;
+/** Matches the password in `redis://user:password@host`. */
+const PASSWORD_IN_URL = /^(rediss?:\/\/(?:[^:@/]*:)?)([^@/]+)(?=@)/;
 
-/** The words behind redis-cli: options, then a command. */
-export function cliWithout(words: Words, rename: Rename, names: CommandNames): string[] {
+/** Redacts the arguments of redis-cli: its options, then the command. */
+export function cliWithout(words: Args, redact: Rename, names: CommandNames): string[] {
   const parsed = parseCli(words, undefined);
   const options = words.slice(0, words.length - ('words' in parsed ? parsed.words.length : 0));
-  const own = options.map((word, place) => {
-    const before = options[place - 1] ?? '';
+  const redactedOptions = options.map((word, index) => {
+    const before = options[index - 1] ?? '';
     if (before === '-u')
       return word.replace(
-        IN_ADDRESS,
-        (_, start: string, secret: string) => start + rename(decodeURIComponent(secret)),
+        PASSWORD_IN_URL,
+        (_, start: string, secret: string) => start + redact(decodeURIComponent(secret)),
       );
-    return /^(-a|--pass)$/.test(before) ? rename(word) : word;
+    return /^(-a|--pass)$/.test(before) ? redact(word) : word;
   });
-  return [...own, ...commandWithout(words.slice(options.length), rename, names)];
+  return [...redactedOptions, ...commandWithout(words.slice(options.length), redact, names)];
 }
 
-/** A line that redis-cli reads: perhaps a number of times, then a command. Without a password it stays as it was typed. */
-function lineWithout(line: string, rename: Rename, names: CommandNames): string {
+/**
+ * Redacts one line of redis-cli input: an optional repeat count, then a command. A line without a password is
+ * returned unchanged.
+ */
+function redactLine(line: string, redact: Rename, names: CommandNames): string {
   const words = wordsOf(line) ?? [];
   const start = /^\d+$/.test(words[0] ?? '') ? 1 : 0;
-  const renamed = commandWithout(words.slice(start), rename, names);
-  if (words.slice(start).every((word, place) => word === renamed[place])) return line;
-  return [...words.slice(0, start), ...renamed.map(quotedText)].join(' ');
+  const redacted = commandWithout(words.slice(start), redact, names);
+  if (words.slice(start).every((word, index) => word === redacted[index])) return line;
+  return [...words.slice(0, start), ...redacted.map(quotedText)].join(' ');
 }
 
-export const inputWithout = (input: string, rename: Rename, names: CommandNames) =>
+export const inputWithout = (input: string, redact: Rename, names: CommandNames) =>
   input
     .split('\n')
-    .map((line) => lineWithout(line, rename, names))
+    .map((line) => redactLine(line, redact, names))
     .join('\n');
 
-/** The reply to CONFIG GET, and the like. */
-export const replyWithout = (reply: Words, rename: Rename) => pairsFrom(0, reply, rename);
+/** Redacts a reply made of name-value pairs, such as that of CONFIG GET. */
+export const replyWithout = (reply: Args, redact: Rename) => redactPairs(0, reply, redact);

@@ -1,4 +1,4 @@
-/** All that the page shows of one run, made in its worker: first the film, then what is to be said of it. */
+/** Everything that the page shows of one run: its trace and its analysis. Both are computed in the worker. */
 
 import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
 import { LEAD_MS, type Trace } from '../../analysis/trace/film.ts';
@@ -15,7 +15,7 @@ export interface Story {
   readonly beats: readonly Beat[];
   readonly remarks: readonly string[];
   readonly figures: Figures;
-  /** Of the first failover that promoted a replica; null: there is none. */
+  /** Phases of the first failover that promoted a replica. Null if there is none. */
   readonly phases: FailoverPhases | null;
 }
 
@@ -28,12 +28,12 @@ export function storyOf(prepared: PreparedRun, seed: number, document: RunDocume
   return { ...measured(document), beats: beatsOf(explanation, -LEAD_MS), remarks: remarksOf(explanation) };
 }
 
-/** Of a run that happened elsewhere: nobody has filmed it. */
-export function toldShowing(told: ExplainableRun): Showing {
-  const { settings: _, played: __, ...run } = told;
+/** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
+export function toldShowing(recording: ExplainableRun): Showing {
+  const { settings: _, played: __, ...run } = recording;
   const document: RunDocument = { ...run, seed: run.seed ?? 0 };
   const messages = messageTable([], [], 0, () => '');
-  const explanation = explainDocument(told);
+  const explanation = explainDocument(recording);
   return {
     film: { document, servers: {}, sentinels: {}, clients: {}, messages },
     ...measured(document),
@@ -42,16 +42,19 @@ export function toldShowing(told: ExplainableRun): Showing {
   };
 }
 
-const BEFORE_MS = 500;
+const LEAD_IN_MS = 500;
 
-/** Where a reader begins who has named no moment: just before what led to the first failover, else before the first fault. */
+/**
+ * Returns the default playback position: just before the cause of the first failover, or else before the
+ * first fault.
+ */
 export function openingOf({ phases, film }: Showing): number {
   const { actions } = film.document;
   const firstAt = phases?.startAt ?? actions.find(mayTakeAway)?.t ?? 0;
-  return firstAt - BEFORE_MS;
+  return firstAt - LEAD_IN_MS;
 }
 
-/** What is known before anything is explained. */
+/** Returns the part of the analysis that needs no explanation of the run: metrics and failover phases. */
 export function measured(document: RunDocument): Story {
   const failover = document.failovers.find(({ promotedAt }) => promotedAt !== null);
   return {

@@ -1,4 +1,4 @@
-/** What is to be seen of each node at an instant: the words beside it, and what its shape says. */
+/** View models for the cluster diagram: the labels and the shape of each node at a given time. */
 import type { Trace, Track } from '../../analysis/trace/film.ts';
 import type { ClientShot, SentinelShot, ServerShot } from '../../analysis/trace/shots.ts';
 import { list, roughly } from '../../util/text/numbers.ts';
@@ -9,7 +9,7 @@ export type Tone = 'plain' | 'good' | 'bad';
 export interface Sight {
   readonly head: string;
   readonly detail: string;
-  /** For a narrow picture: one of the two, or less. */
+  /** A short label for the compact layout. */
   readonly brief: string;
   readonly tone: Tone;
 }
@@ -20,14 +20,17 @@ export interface ServerSight extends Sight {
 
 export interface SentinelSight extends Sight {
   readonly isUp: boolean;
-  /** The node that it looks at. */
+  /** The node that the Sentinel reports as master. */
   readonly host: string;
   readonly isLeading: boolean;
-  /** 0 to 1: how much of down-after has gone by without an answer. */
+  /** Time without a valid reply as a fraction of `down-after-milliseconds`, from 0 to 1. */
   readonly silence: number;
 }
 
-export function shotAt<Shot>(track: Track<Shot>, t: number): { readonly t: number; readonly shot: Shot } {
+export function shotAt<Snapshot>(
+  track: Track<Snapshot>,
+  t: number,
+): { readonly t: number; readonly snapshot: Snapshot } {
   let low = 0;
   let high = track.length - 1;
   while (low < high) {
@@ -38,64 +41,64 @@ export function shotAt<Shot>(track: Track<Shot>, t: number): { readonly t: numbe
   return track[low]!;
 }
 
-/** Of several masters the one that Sentinels last changed their minds about. */
+/** Chooses the master to display: the one whose state most recently changed on any Sentinel. */
 export function subjectAt({ sentinels }: Trace, t: number): string {
-  let subject = '';
+  let focused = '';
   let latest = Number.NEGATIVE_INFINITY;
-  for (const opinions of Object.values(sentinels)) {
-    for (const [master, { track }] of Object.entries(opinions)) {
+  for (const histories of Object.values(sentinels)) {
+    for (const [master, { track }] of Object.entries(histories)) {
       const since = track.length < 2 ? Number.NEGATIVE_INFINITY : shotAt(track, t).t;
-      if (subject !== '' && since <= latest) continue;
-      subject = master;
+      if (focused !== '' && since <= latest) continue;
+      focused = master;
       latest = since;
     }
   }
-  return subject;
+  return focused;
 }
 
-/** Writes that this server acknowledges now, and that will be gone. */
-function loses(film: Trace, server: string, t: number): boolean {
-  return film.document.clients.some(({ name, lost }) => {
+/** Whether the server is acknowledging writes at time `t` that will later be lost. */
+function isLosingWrites(trace: Trace, server: string, t: number): boolean {
+  return trace.document.clients.some(({ name, lost }) => {
     if (lost === null || lost.first === null || t < lost.first || t > lost.last!) return false;
-    return shotAt(film.clients[name]!, t).shot.server === server;
+    return shotAt(trace.clients[name]!, t).snapshot.server === server;
   });
 }
 
-export function serverSight(film: Trace, name: string, t: number): ServerSight {
-  const { shot } = shotAt(film.servers[name]!, t);
-  const { life, role, master } = shot;
-  if (life === 'down')
+export function serverSight(trace: Trace, name: string, t: number): ServerSight {
+  const { snapshot } = shotAt(trace.servers[name]!, t);
+  const { status, role, master } = snapshot;
+  if (status === 'down')
     return {
       shape: 'dead',
       head: 'dead',
-      detail: deadWords(film.servers[name]!, t),
+      detail: downSinceText(trace.servers[name]!, t),
       brief: 'dead',
       tone: 'bad',
     };
-  if (life === 'booting')
+  if (status === 'booting')
     return { shape: 'dead', head: 'starts', detail: '', brief: 'starts', tone: 'plain' };
-  const frozen = life === 'stopped' ? 'hangs' : '';
-  if (role === 'master') return masterSight(film, name, t, shot, frozen);
-  const detail = frozen || copyingWords(shot);
+  const pausedText = status === 'stopped' ? 'hangs' : '';
+  if (role === 'master') return masterViewModel(trace, name, t, snapshot, pausedText);
+  const detail = pausedText || replicationText(snapshot);
   return {
     shape: 'replica',
     head: 'replica',
     detail,
-    brief: shot.link === 'up' ? 'replica' : `no ${master === null ? 'master' : 'link'}`,
-    tone: frozen === '' ? 'plain' : 'bad',
+    brief: snapshot.link === 'up' ? 'replica' : `no ${master === null ? 'master' : 'link'}`,
+    tone: pausedText === '' ? 'plain' : 'bad',
   };
 }
 
-/** Empty: it has been since before the film begins. */
-function deadWords(track: Track<ServerShot>, t: number): string {
-  const alive = track.findLastIndex((each) => each.t <= t && each.shot.life !== 'down');
-  return alive < 0 ? '' : `since ${roughly(track[alive + 1]!.t)}`;
+/** Returns "since <time>", or an empty string if the server has been down since the trace began. */
+function downSinceText(track: Track<ServerShot>, t: number): string {
+  const lastUpIndex = track.findLastIndex((each) => each.t <= t && each.snapshot.status !== 'down');
+  return lastUpIndex < 0 ? '' : `since ${roughly(track[lastUpIndex + 1]!.t)}`;
 }
 
-function copyingWords({ master, link, isFed }: ServerShot): string {
+function replicationText({ master, link, isMasterReachable }: ServerShot): string {
   if (master === null) return '';
   if (link !== 'up') return `no link to ${master}`;
-  return isFed ? `copies ${master}` : `waits for ${master}`;
+  return isMasterReachable ? `copies ${master}` : `waits for ${master}`;
 }
 
 const REFUSALS: Readonly<Record<NonNullable<ServerShot['refuses']>, string>> = {
@@ -106,17 +109,24 @@ const REFUSALS: Readonly<Record<NonNullable<ServerShot['refuses']>, string>> = {
   READONLY: 'refuses writes',
 };
 
-function masterSight(film: Trace, name: string, t: number, shot: ServerShot, frozen: string): ServerSight {
-  if (frozen !== '') return { shape: 'refuses', head: 'master', detail: frozen, brief: frozen, tone: 'bad' };
-  if (shot.refuses !== null)
+function masterViewModel(
+  trace: Trace,
+  name: string,
+  t: number,
+  snapshot: ServerShot,
+  pausedText: string,
+): ServerSight {
+  if (pausedText !== '')
+    return { shape: 'refuses', head: 'master', detail: pausedText, brief: pausedText, tone: 'bad' };
+  if (snapshot.refuses !== null)
     return {
       shape: 'refuses',
       head: 'master',
-      detail: REFUSALS[shot.refuses],
+      detail: REFUSALS[snapshot.refuses],
       brief: 'refuses',
       tone: 'good',
     };
-  if (loses(film, name, t))
+  if (isLosingWrites(trace, name, t))
     return {
       shape: 'takes writes',
       head: 'master',
@@ -124,17 +134,17 @@ function masterSight(film: Trace, name: string, t: number, shot: ServerShot, fro
       brief: 'loses writes',
       tone: 'bad',
     };
-  const isUsed = Object.values(film.clients).some((track) => {
-    const { server, isolation, everyMs, failure } = shotAt(track, t).shot;
-    return server === name && isolation === shot.isolation && everyMs !== null && failure === null;
+  const isUsed = Object.values(trace.clients).some((track) => {
+    const { server, isolation, everyMs, failure } = shotAt(track, t).snapshot;
+    return server === name && isolation === snapshot.isolation && everyMs !== null && failure === null;
   });
   const detail = isUsed ? 'takes writes' : 'ready to take writes';
-  const tone = shot.isolation === 0 ? 'good' : 'bad';
+  const tone = snapshot.isolation === 0 ? 'good' : 'bad';
   return { shape: 'takes writes', head: 'master', detail, brief: 'master', tone };
 }
 
-/** Shorter silences are the rhythm of PING. */
-const NOTED_MS = 900;
+/** Shorter gaps between replies are just the normal PING interval. */
+const MIN_SHOWN_SILENCE_MS = 900;
 
 export function silentFor({ sentinels }: Trace, name: string, master: string, t: number): number {
   const silences = sentinels[name]?.[master]?.silences ?? [];
@@ -142,10 +152,10 @@ export function silentFor({ sentinels }: Trace, name: string, master: string, t:
   return span === undefined ? 0 : t - span[0];
 }
 
-export function sentinelSight(film: Trace, name: string, master: string, t: number): SentinelSight {
-  const track = film.sentinels[name]?.[master]?.track;
-  const shot = track === undefined || track.length === 0 ? null : shotAt(track, t).shot;
-  if (shot === null)
+export function sentinelSight(trace: Trace, name: string, master: string, t: number): SentinelSight {
+  const track = trace.sentinels[name]?.[master]?.track;
+  const snapshot = track === undefined || track.length === 0 ? null : shotAt(track, t).snapshot;
+  if (snapshot === null)
     return {
       isUp: false,
       host: '',
@@ -156,82 +166,87 @@ export function sentinelSight(film: Trace, name: string, master: string, t: numb
       brief: 'dead',
       tone: 'bad',
     };
-  const silentMs = silentFor(film, name, master, t);
-  const isLeading = shot.state !== 'none' && shot.state !== 'wait_start';
-  const words = opinionWords(shot, silentMs);
+  const silentMs = silentFor(trace, name, master, t);
+  const isLeading = snapshot.state !== 'none' && snapshot.state !== 'wait_start';
+  const labels = sentinelLabels(snapshot, silentMs);
   return {
     isUp: true,
-    host: shot.host,
+    host: snapshot.host,
     isLeading,
-    silence: shot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / shot.downAfterMs),
+    silence: snapshot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / snapshot.downAfterMs),
     head: isLeading ? `${name} leads the failover` : name,
-    ...words,
+    ...labels,
   };
 }
 
-const LEADING: Readonly<Partial<Record<SentinelShot['state'], readonly [string, string]>>> = {
+const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelShot['state'], readonly [string, string]>>> = {
   wait_start: ['asks for votes', 'wants votes'],
   select_slave: ['looks for a replica', 'leads'],
   send_slaveof_noone: ['promotes a replica', 'leads'],
   wait_promotion: ['waits for its INFO', 'leads'],
 };
 
-function opinionWords(shot: SentinelShot, silentMs: number): Pick<Sight, 'detail' | 'brief' | 'tone'> {
-  const { host, life, tilt, state, vote, sdown, odown, agree, known, hearsErrors } = shot;
-  const says = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
-  if (life === 'stopped') return says('hangs', 'hangs', 'bad');
-  if (tilt) return says('TILT: only watches', 'TILT', 'bad');
-  const leading = LEADING[state];
-  if (leading !== undefined) return says(leading[0], leading[1]);
-  if (state !== 'none') return says(`names ${host}`, 'leads');
+function sentinelLabels(snapshot: SentinelShot, silentMs: number): Pick<Sight, 'detail' | 'brief' | 'tone'> {
+  const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
+  const labels = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
+  if (status === 'stopped') return labels('hangs', 'hangs', 'bad');
+  if (tilt) return labels('TILT: only watches', 'TILT', 'bad');
+  const stateLabels = FAILOVER_STATE_LABELS[state];
+  if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
+  if (state !== 'none') return labels(`names ${host}`, 'leads');
   if (sdown && vote !== null)
-    return says(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `votes ${vote.candidate}`);
-  if (odown) return says(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
-  if (sdown) return says(`SDOWN: holds ${host} for down`, 'SDOWN', 'bad');
-  if (silentMs > NOTED_MS && hearsErrors)
-    return says(`only errors from ${host} for ${roughly(silentMs)}`, `errors ${roughly(silentMs)}`);
-  if (silentMs > NOTED_MS)
-    return says(`nothing from ${host} for ${roughly(silentMs)}`, `silent ${roughly(silentMs)}`);
-  return says(`names ${host}`, `names ${host}`);
+    return labels(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `votes ${vote.candidate}`);
+  if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
+  if (sdown) return labels(`SDOWN: holds ${host} for down`, 'SDOWN', 'bad');
+  if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
+    return labels(`only errors from ${host} for ${roughly(silentMs)}`, `errors ${roughly(silentMs)}`);
+  if (silentMs > MIN_SHOWN_SILENCE_MS)
+    return labels(`nothing from ${host} for ${roughly(silentMs)}`, `silent ${roughly(silentMs)}`);
+  return labels(`names ${host}`, `names ${host}`);
 }
 
-/** What a client's last attempts came to. */
-export function clientSight(film: Trace, name: string, t: number): Sight {
-  const { server, everyMs, failure } = shotAt<ClientShot>(film.clients[name]!, t).shot;
-  const gaps = film.document.clients.find((each) => each.name === name)?.gaps ?? [];
-  const says = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
-  // A write that is not due yet is not missing.
+/** Returns a client's view model, based on the outcome of its latest attempts. */
+export function clientSight(trace: Trace, name: string, t: number): Sight {
+  const { server, everyMs, failure } = shotAt<ClientShot>(trace.clients[name]!, t).snapshot;
+  const gaps = trace.document.clients.find((each) => each.name === name)?.gaps ?? [];
+  const labels = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
+  // A gap counts only once the next write is due.
   const isMissed = everyMs !== null && gaps.some(([from, to]) => from + everyMs <= t && t < to);
   if (everyMs === null ? failure === null : !isMissed) {
-    if (server === null) return says('', '', 'plain');
-    return says(`${everyMs === null ? 'talks' : 'writes'} to ${server}`, `to ${server}`, 'plain');
+    if (server === null) return labels('', '', 'plain');
+    return labels(`${everyMs === null ? 'talks' : 'writes'} to ${server}`, `to ${server}`, 'plain');
   }
-  if (failure === null) return says('no write gets through', 'no write', 'bad');
-  if (failure === 'NOMASTER') return says('finds no master: every write fails', 'finds no master', 'bad');
-  return says(failure === 'TIMEOUT' ? 'gets no answer' : `is refused: ${failure}`, failure, 'bad');
+  if (failure === null) return labels('no write gets through', 'no write', 'bad');
+  if (failure === 'NOMASTER') return labels('finds no master: every write fails', 'finds no master', 'bad');
+  return labels(failure === 'TIMEOUT' ? 'gets no answer' : `is refused: ${failure}`, failure, 'bad');
 }
 
-const isWell = ({ life, role, link, isFed, refuses, isolation }: ServerShot) =>
-  life === 'running' && isolation === 0 && (role === 'master' ? refuses === null : link === 'up' && isFed);
+const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }: ServerShot) =>
+  status === 'running' &&
+  isolation === 0 &&
+  (role === 'master' ? refuses === null : link === 'up' && isMasterReachable);
 
-/** Servers that do not do their work, and Sentinels that hear nothing, each with what is to be seen of it, as a sentence. */
-export function unwellAt(film: Trace, t: number): string[] {
-  const servers = Object.entries(film.servers).flatMap(([name, track]) => {
-    if (isWell(shotAt(track, t).shot)) return [];
-    const { head, detail } = serverSight(film, name, t);
-    const words = head === 'dead' ? [head, detail].filter(Boolean).join(', ') : detail || head;
-    return [[name, wordsAfterName(words)] as const];
+/**
+ * Returns one sentence for each unhealthy server, and for each Sentinel that is unhealthy or gets no reply
+ * from a master.
+ */
+export function unwellAt(trace: Trace, t: number): string[] {
+  const servers = Object.entries(trace.servers).flatMap(([name, track]) => {
+    if (isHealthy(shotAt(track, t).snapshot)) return [];
+    const { head, detail } = serverSight(trace, name, t);
+    const text = head === 'dead' ? [head, detail].filter(Boolean).join(', ') : detail || head;
+    return [[name, wordsAfterName(text)] as const];
   });
-  const sentinels = Object.entries(film.sentinels).flatMap(([name, opinions]) =>
-    Object.keys(opinions).flatMap((master) => {
-      const { isUp, silence, tone, detail } = sentinelSight(film, name, master, t);
+  const sentinels = Object.entries(trace.sentinels).flatMap(([name, histories]) =>
+    Object.keys(histories).flatMap((master) => {
+      const { isUp, silence, tone, detail } = sentinelSight(trace, name, master, t);
       return isUp && silence === 0 && tone !== 'bad' ? [] : [[name, wordsAfterName(detail)] as const];
     }),
   );
   const all = [...servers, ...sentinels];
-  const dead = [...new Set(all.flatMap(([name, words]) => (words === 'is dead' ? [name] : [])))];
-  const said = all.map(([name, words]) =>
-    words === 'is dead' && dead.length > 1 ? `${list(dead)} are dead` : `${name} ${words}`,
+  const dead = [...new Set(all.flatMap(([name, text]) => (text === 'is dead' ? [name] : [])))];
+  const sentences = all.map(([name, text]) =>
+    text === 'is dead' && dead.length > 1 ? `${list(dead)} are dead` : `${name} ${text}`,
   );
-  return [...new Set(said)];
+  return [...new Set(sentences)];
 }

@@ -1,4 +1,7 @@
-/** What only people ask of a server or a Sentinel: a script of its own, for the runs in which somebody does. */
+/**
+ * Entry point of `typed.js`: the Redis and Sentinel commands that only operators send, loaded only if a run
+ * uses one.
+ */
 export { configGet, configSet } from '../../../models/redis/configCommands.ts';
 export { machineMemory, tellCopied } from '../../../models/redis/copyOnWrite.ts';
 export { infoInFull } from '../../../models/redis/infoInFull.ts';

@@ -1,6 +1,6 @@
 /**
- * Passwords of a deployment never reach a page, nor its links: each distinct one gets a name, so that whoever could log in still can,
- * and nobody else.
+ * Keeps passwords out of the lab page and its links. Each distinct password is replaced by its own
+ * placeholder, so that authentication succeeds and fails exactly as before.
  */
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
@@ -14,69 +14,79 @@ import {
   ruleWithout,
 } from './secretWords.ts';
 
-/** Below these keys every text is one. */
+/** Every string nested under such a key is a secret. */
 const isSecretKey = (key: string) => isSecretName(key) || key === 'digests';
-/** Of a user, as written. */
-const RULES = 'rules';
-/** The line of a file that a note quotes. */
-const QUOTED = 'found';
+/** The key that holds the ACL rules of a user. */
+const ACL_RULES_KEY = 'rules';
+/** The key under which a diagnostic quotes a line of an input file. */
+const QUOTED_LINE_KEY = 'found';
 
-const isText = (value: unknown): value is string => typeof value === 'string';
-const areTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isStringArray = (value: unknown): value is string[] => Array.isArray(value) && value.every(isString);
 
-/** Adds what the servers call their commands, wherever their configurations stand in plain data. */
-function addNames(value: unknown, names: CommandNames): CommandNames {
+/**
+ * Collects the command names of all servers, after `rename-command`, from any configuration nested in
+ * `value`.
+ */
+function collectCommandNames(value: unknown, names: CommandNames): CommandNames {
   if (typeof value !== 'object' || value === null) return names;
   const lines = 'renamedCommands' in value ? value.renamedCommands : null;
-  if (Array.isArray(lines) && lines.every(areTexts)) {
-    // What one server has disabled, another knows.
+  if (Array.isArray(lines) && lines.every(isStringArray)) {
+    // A command that one server disables may still exist on another.
     for (const [name, command] of commandNames(lines as unknown as readonly Renaming[]))
       if (command !== null) names.set(name, command);
   }
-  for (const each of value instanceof Map ? value.values() : Object.values(value)) addNames(each, names);
+  for (const each of value instanceof Map ? value.values() : Object.values(value))
+    collectCommandNames(each, names);
   return names;
 }
 
-/** What was typed, in a timeline and in what a run document tells of it, by what was done. */
-const TYPED = { command: commandWithout, 'redis-cli': cliWithout } as const;
+/** Redactors by action name, for commands in a timeline and in the actions of a run result. */
+const ACTION_REDACTORS = { command: commandWithout, 'redis-cli': cliWithout } as const;
 
-/** Redis quotes the words of a command that it does not know. */
-const QUOTED_WORDS = /(?<=^ERR unknown command .*, with args beginning with: ).+/s;
+/** Redis echoes the arguments of an unknown command in its error reply. */
+const ECHOED_ARGS = /(?<=^ERR unknown command .*, with args beginning with: ).+/s;
 
-function typedWithout(
-  typed: Readonly<Record<string, unknown>>,
-  rename: Rename,
+function redactAction(
+  action: Readonly<Record<string, unknown>>,
+  redact: Rename,
   names: CommandNames,
 ): Readonly<Record<string, unknown>> {
-  const { do: verb } = typed;
-  if (verb !== 'command' && verb !== 'redis-cli') return typed;
-  const without = (each: readonly string[]) => TYPED[verb](each, rename, names);
-  const { words, input, args, reply } = typed;
+  const { do: actionName } = action;
+  if (actionName !== 'command' && actionName !== 'redis-cli') return action;
+  const redactArgs = (each: readonly string[]) => ACTION_REDACTORS[actionName](each, redact, names);
+  const { words, input, args, reply } = action;
   return {
-    ...typed,
-    ...(areTexts(words) ? { words: without(words) } : {}),
-    ...(isText(input) ? { input: inputWithout(input, rename, names) } : {}),
-    // A node, then what it was sent.
-    ...(areTexts(args) ? { args: [...args.slice(0, 1), ...without(args.slice(1))] } : {}),
-    ...(areTexts(reply) ? { reply: replyWithout(reply, rename) } : {}),
-    ...(isText(reply) ? { reply: reply.replace(QUOTED_WORDS, '...') } : {}),
+    ...action,
+    ...(isStringArray(words) ? { words: redactArgs(words) } : {}),
+    ...(isString(input) ? { input: inputWithout(input, redact, names) } : {}),
+    // The first argument is the target node; the rest is the command.
+    ...(isStringArray(args) ? { args: [...args.slice(0, 1), ...redactArgs(args.slice(1))] } : {}),
+    ...(isStringArray(reply) ? { reply: replyWithout(reply, redact) } : {}),
+    ...(isString(reply) ? { reply: reply.replace(ECHOED_ARGS, '...') } : {}),
   };
 }
 
-/** Carries plain data over, with another text for each secret one. */
-function carried(value: unknown, rename: Rename, names: CommandNames, key = '', isSecret = false): unknown {
-  if (isText(value)) {
-    if (key === RULES) return ruleWithout(value, rename);
-    return isSecret ? rename(value) : value;
+/** Deep-copies plain data, passing every secret string through `redact`. */
+function redactDeep(
+  value: unknown,
+  redact: Rename,
+  names: CommandNames,
+  key = '',
+  isSecret = false,
+): unknown {
+  if (isString(value)) {
+    if (key === ACL_RULES_KEY) return ruleWithout(value, redact);
+    return isSecret ? redact(value) : value;
   }
   if (value instanceof Map)
-    return new Map([...value].map(([name, each]) => [name, carried(each, rename, names, key, isSecret)]));
-  if (Array.isArray(value)) return value.map((each) => carried(each, rename, names, key, isSecret));
+    return new Map([...value].map(([name, each]) => [name, redactDeep(each, redact, names, key, isSecret)]));
+  if (Array.isArray(value)) return value.map((each) => redactDeep(each, redact, names, key, isSecret));
   if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(typedWithout(value as Record<string, unknown>, rename, names)).map(
+  const entries = Object.entries(redactAction(value as Record<string, unknown>, redact, names)).map(
     ([name, each]) => [
       name,
-      name === QUOTED ? '' : carried(each, rename, names, name, isSecret || isSecretKey(name)),
+      name === QUOTED_LINE_KEY ? '' : redactDeep(each, redact, names, name, isSecret || isSecretKey(name)),
     ],
   );
   return Object.fromEntries(entries);
@@ -86,14 +96,14 @@ const DIGEST = /^[0-9a-f]{64}$/;
 
 export function withoutSecrets<Value>(value: Value): Value {
   const secrets = new Map([['', '']]);
-  const note = (text: string) => {
+  const registerSecret = (text: string) => {
     if (secrets.has(text)) return text;
     const name = `secret-${secrets.size}`;
     secrets.set(text, DIGEST.test(text) ? sha256(name) : name);
     if (!DIGEST.test(text)) secrets.set(sha256(text), sha256(name));
     return text;
   };
-  const names = addNames(value, new Map());
-  carried(value, note, names);
-  return carried(value, (text) => secrets.get(text)!, names) as Value;
+  const names = collectCommandNames(value, new Map());
+  redactDeep(value, registerSecret, names);
+  return redactDeep(value, (text) => secrets.get(text)!, names) as Value;
 }

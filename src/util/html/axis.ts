@@ -1,4 +1,7 @@
-/** Axes for times and counts: linear, or stretched near zero where hours and seconds share one. */
+/**
+ * Chart axes for durations and counts: linear, or logarithmic when values such as seconds and hours share one
+ * axis.
+ */
 
 import { thousands } from '../text/numbers.ts';
 import { SECOND_MS } from '../time.ts';
@@ -11,7 +14,7 @@ interface Tick {
 }
 
 export interface Axis {
-  /** From 0 at the beginning to 1 at the end. */
+  /** Returns the position of a value, from 0 at the start of the axis to 1 at its end. */
   at(value: number): number;
   readonly ticks: readonly Tick[];
 }
@@ -28,8 +31,8 @@ const UNITS = [
   ['ms', 1],
 ] as const;
 
-/** The rounder, the earlier. */
-const ROUND: Readonly<Record<Unit, readonly number[]>> = {
+/** Candidate tick values, roundest first. */
+const TICK_CANDIDATES: Readonly<Record<Unit, readonly number[]>> = {
   ms: [
     ...[SECOND_MS, MINUTE, HOUR, DAY, 10 * SECOND_MS, 10 * MINUTE, 10 * HOUR, 10 * DAY, 10, 100, 1],
     ...[
@@ -49,47 +52,47 @@ const ROUND: Readonly<Record<Unit, readonly number[]>> = {
   ),
 };
 
-const number = (value: number) => thousands(Number(value.toPrecision(6)));
+const formatTickNumber = (value: number) => thousands(Number(value.toPrecision(6)));
 
-function textOf(value: number, unit: Unit): string {
-  if (unit === 'count' || value === 0) return number(value);
+function tickLabel(value: number, unit: Unit): string {
+  if (unit === 'count' || value === 0) return formatTickNumber(value);
   const [name, length] = UNITS.find(([, each]) => value >= each) ?? UNITS[4];
-  return `${number(value / length)} ${name}`;
+  return `${formatTickNumber(value / length)} ${name}`;
 }
 
-/** All ticks have the unit of the last, which alone tells it. */
-function linearAxis(greatest: number, unit: Unit, most: number): Axis {
-  const steps = [...ROUND[unit]].sort((a, b) => a - b);
-  const step = steps.find((each) => greatest / each <= most) ?? greatest;
-  const count = Math.max(1, Math.ceil(greatest / step - 1e-9));
+/** All ticks use the same unit, which only the last label shows. */
+function linearAxis(max: number, unit: Unit, maxTicks: number): Axis {
+  const steps = [...TICK_CANDIDATES[unit]].sort((a, b) => a - b);
+  const step = steps.find((each) => max / each <= maxTicks) ?? max;
+  const count = Math.max(1, Math.ceil(max / step - 1e-9));
   const end = count * step;
   const [name, length] = unit === 'count' ? ['', 1] : (UNITS.find(([, each]) => end >= 2 * each) ?? UNITS[4]);
-  const ticks = Array.from({ length: count + 1 }, (_, place) => {
-    const text = number((place * step) / length);
-    return { value: place * step, text: place === count ? `${text} ${name}`.trim() : text };
+  const ticks = Array.from({ length: count + 1 }, (_, index) => {
+    const text = formatTickNumber((index * step) / length);
+    return { value: index * step, text: index === count ? `${text} ${name}`.trim() : text };
   });
   return { at: (value) => value / end, ticks };
 }
 
-function stretchedAxis(least: number, greatest: number, unit: Unit, most: number): Axis {
-  const at = (value: number) => Math.log1p(value / least) / Math.log1p(greatest / least);
+function logAxis(min: number, max: number, unit: Unit, maxTicks: number): Axis {
+  const at = (value: number) => Math.log1p(value / min) / Math.log1p(max / min);
   const chosen = [0];
-  for (const value of ROUND[unit]) {
-    const isFree = chosen.every((other) => Math.abs(at(other) - at(value)) >= 1 / most);
-    if (value <= greatest && isFree) chosen.push(value);
+  for (const value of TICK_CANDIDATES[unit]) {
+    const isFree = chosen.every((other) => Math.abs(at(other) - at(value)) >= 1 / maxTicks);
+    if (value <= max && isFree) chosen.push(value);
   }
-  const ticks = chosen.sort((a, b) => a - b).map((value) => ({ value, text: textOf(value, unit) }));
+  const ticks = chosen.sort((a, b) => a - b).map((value) => ({ value, text: tickLabel(value, unit) }));
   return { at, ticks };
 }
 
-/** Half of the values would share a twelfth of a linear axis. */
-const MOST_LINEAR = 12;
+/** A logarithmic axis is used if the maximum exceeds the median by more than this factor. */
+const MAX_LINEAR_RATIO = 12;
 
-/** From zero to the greatest value, with at most about `most` ticks. */
-export function axisOf(values: readonly number[], unit: Unit, most: number): Axis {
+/** Builds an axis from zero to the largest value, with roughly `maxTicks` ticks at most. */
+export function axisOf(values: readonly number[], unit: Unit, maxTicks: number): Axis {
   const positive = values.filter((value) => value > 0).sort((a, b) => a - b);
-  const greatest = positive.at(-1) ?? 1;
-  const middle = positive[Math.floor(positive.length / 2)] ?? 1;
-  if (greatest <= MOST_LINEAR * middle) return linearAxis(greatest, unit, most);
-  return stretchedAxis(positive[0]!, greatest, unit, most);
+  const max = positive.at(-1) ?? 1;
+  const median = positive[Math.floor(positive.length / 2)] ?? 1;
+  if (max <= MAX_LINEAR_RATIO * median) return linearAxis(max, unit, maxTicks);
+  return logAxis(positive[0]!, max, unit, maxTicks);
 }

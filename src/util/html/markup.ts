@@ -1,4 +1,4 @@
-/** HTML made of data: what is put in is text, and escaped, unless it is markup itself. */
+/** The `html` template tag. Interpolated values are escaped unless they are `Markup` themselves. */
 
 export interface Markup {
   readonly markup: string;
@@ -14,25 +14,28 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-function written(piece: Piece): string {
-  if (piece === null) return '';
-  if (typeof piece === 'string') return piece.replace(/[&<>"']/g, (sign) => ENTITIES[sign]!);
-  if (typeof piece === 'number') return String(piece);
-  return 'markup' in piece ? piece.markup : piece.map(written).join('');
+function render(content: Piece): string {
+  if (content === null) return '';
+  if (typeof content === 'string') return content.replace(/[&<>"']/g, (char) => ENTITIES[char]!);
+  if (typeof content === 'number') return String(content);
+  return 'markup' in content ? content.markup : content.map(render).join('');
 }
 
-export function html(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Markup {
-  return { markup: String.raw({ raw: strings }, ...pieces.map(written)) };
+export function html(strings: TemplateStringsArray, ...values: readonly Piece[]): Markup {
+  return { markup: String.raw({ raw: strings }, ...values.map(render)) };
 }
 
-/** Text as it is read: a number stays with its unit, an option with its value, the name of a directive in one piece. What is copied into a shell is no prose. */
+/**
+ * Marks up prose so that lines do not break between a number and its unit, an option and its value, or within
+ * a directive name. Do not use it for shell commands: it inserts no-break spaces.
+ */
 export function prose(text: string): Markup {
-  const whole = text
+  const joined = text
     .replace(/(\d) (?=(?:ms|s|min|h|%|×)(?!\w))/g, '$1\u00a0')
     .replace(/([±<×]) (?=\d)/g, '$1\u00a0');
-  const parts = whole.split(/(--[a-z][\w-]*(?: \d+)?|[a-z]+(?:-[a-z]+)+)/);
-  return html`${parts.map((part, place) => {
-    if (place % 2 === 0) return part;
+  const parts = joined.split(/(--[a-z][\w-]*(?: \d+)?|[a-z]+(?:-[a-z]+)+)/);
+  return html`${parts.map((part, index) => {
+    if (index % 2 === 0) return part;
     return html`<span class="${part.startsWith('--') ? 'whole' : 'word'}">${part}</span>`;
   })}`;
 }

@@ -1,18 +1,21 @@
-/** The page that every report is: question, answer, evidence, proof. One file, which loads nothing, and runs nothing but the lab within. */
+/**
+ * The layout of every HTML report: question, answer, sections and footer. A report is one file that loads
+ * nothing and has no script except the embedded lab.
+ */
 import { html, type Markup, type Piece, prose } from './markup.ts';
 import { STYLE } from './style.ts';
 
 export interface Page {
-  /** One line above the question: what was looked at. */
+  /** One line above the question that says what was analysed. */
   readonly about: string;
   readonly question: string;
-  /** The first sentence says what to do. */
+  /** Sentences of the answer. The first, set in bold, is the recommendation. */
   readonly answer: readonly string[];
-  /** What the answer hangs on, in a sentence or two; null: nothing. */
+  /** The assumptions behind the answer, in a sentence or two. Null if there are none. */
   readonly condition: Piece;
   readonly sections: readonly Piece[];
   readonly foot: Piece;
-  /** See `labWithin`; left out: there is no script at all. */
+  /** The embedded lab, from `labWithin`. Without it the page has no script. */
   readonly lab?: Markup | null;
 }
 
@@ -33,12 +36,12 @@ ${content}
 </section>`;
 }
 
-/** Questions about several things are set in smaller type. */
-const LONG = 60;
+/** Questions with more characters than this are set in smaller type. */
+const LONG_QUESTION_LENGTH = 60;
 
-/** Browsers are told as well that nothing may be loaded. */
+/** Content Security Policy that forbids loading any resource. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
-/** The lab is a script that starts itself as a worker. */
+/** The embedded lab is an inline script that also starts itself as a worker, from a blob. */
 const LAB_POLICY = `${POLICY}; script-src 'unsafe-inline' 'unsafe-eval' blob:`;
 
 export function page({ about, question, answer, condition, sections, foot, lab = null }: Page): string {
@@ -55,7 +58,7 @@ export function page({ about, question, answer, condition, sections, foot, lab =
 <body>
 <main>
 <p class="small">${prose(about)}</p>
-<h1${question.length > LONG ? html` class="long"` : null}>${prose(question)}</h1>
+<h1${question.length > LONG_QUESTION_LENGTH ? html` class="long"` : null}>${prose(question)}</h1>
 <p class="answer"><b>${prose(first)}</b> ${prose(others.join(' '))}</p>
 ${condition === null ? null : html`<p>${condition}</p>`}
 ${sections}

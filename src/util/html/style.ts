@@ -1,15 +1,16 @@
 /**
- * The look of every page: ink on paper, and two colours with one meaning each. `good`: writes are safe, a requirement is
- * met, this is the one to take. `bad`: silence, loss, refusal, not met. A word or a sign repeats what a colour says.
+ * The style sheet of all HTML reports. It has two accent colours: `good` (writes are safe, requirement met,
+ * recommended) and `bad` (no reply, data loss, refusal, requirement missed). Colour is always backed up by a
+ * word or a symbol.
  */
 
 const LIGHT =
   '--bg:#FBFAF7;--ink:#1A1C20;--muted:#5F646D;--line:#DEDBD3;--good:#1D5BD0;--good-soft:#DFE9FB;--bad:#B4440A;--bad-soft:#FAE3D4;color-scheme:light';
 const DARK =
   '--bg:#121418;--ink:#EEECE7;--muted:#A0A5AF;--line:#2E323A;--good:#82B1FF;--good-soft:#1B2C4A;--bad:#FFA06B;--bad-soft:#43291B;color-scheme:dark';
-const PAPER = `${LIGHT};--bg:#fff;--ink:#000;--muted:#444;--line:#bbb`;
+const PRINT = `${LIGHT};--bg:#fff;--ink:#000;--muted:#444;--line:#bbb`;
 
-/** Below this width a page is read on a phone: narrow pictures, rows of tables in two lines. */
+/** Media query for phones, which get narrow charts and two-line table rows. */
 const PHONE = '@media screen and (max-width:680px)';
 
 export const STYLE = `
@@ -80,7 +81,7 @@ td.met,td.missed,td.open{padding-left:6px!important} td i{width:auto;padding-lef
 .list>li{grid-template-columns:1fr}
 }
 @media print{
-:root{${PAPER}}
+:root{${PRINT}}
 @page{size:A4;margin:12mm 18mm}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 body{font-size:10.5pt;line-height:1.5} main{max-width:none;padding:0} h1,h1.long{font-size:22pt;line-height:1.2} h1.long{font-size:17pt} .answer{font-size:12.5pt;line-height:1.45;margin-top:10px} .answer+p{margin-top:8px}

@@ -1,4 +1,4 @@
-/** Tables that are read on a phone too: there the head of a row stands above its figures. */
+/** Responsive HTML tables. On a phone, each row's header is shown above its cells. */
 import { html, type Markup, type Piece } from './markup.ts';
 
 export interface Cell {
@@ -9,28 +9,28 @@ export interface Cell {
 export interface Row {
   readonly head: Piece;
   readonly cells: readonly Cell[];
-  /** The one to take. */
+  /** Highlights the row as the recommended choice. */
   readonly isPicked?: boolean;
 }
 
 export interface Table {
-  /** For those who do not see the page. */
+  /** Read by screen readers; not visible. */
   readonly caption: string;
-  /** The first stands above the heads of rows. */
+  /** Column headers. The first belongs to the column of row headers. */
   readonly heads: readonly Piece[];
   readonly rows: readonly Row[];
-  /** Lines between rows, for rows of several lines. */
+  /** Draws lines between rows, which helps when rows span several lines. */
   readonly isRuled?: boolean;
 }
 
-const SIGNS = { met: '✓', missed: '✗', open: '?' } as const;
+const VERDICT_SYMBOLS = { met: '✓', missed: '✗', open: '?' } as const;
 
 function cellMarkup({ content, verdict }: Cell): Markup {
   if (verdict === undefined) return html`<td role="cell">${content}</td>`;
-  return html`<td role="cell" class="${verdict}">${content}<i title="${verdict}">${SIGNS[verdict]}</i></td>`;
+  return html`<td role="cell" class="${verdict}">${content}<i title="${verdict}">${VERDICT_SYMBOLS[verdict]}</i></td>`;
 }
 
-/** The roles are written out because a browser forgets them where a row is laid out as a grid. */
+/** ARIA roles are explicit because browsers drop table semantics when a row is laid out as a grid. */
 export function table({ caption, heads, rows, isRuled = false }: Table): Markup {
   return html`<table role="table" class="${isRuled ? 'ruled' : 'plain'}" style="--figures:${heads.length - 1}">
 <caption>${caption}</caption>

@@ -1,7 +1,7 @@
-/** Bad input is news for the user: where it stands, what was found, what was expected, and a way out. */
+/** Diagnostics for invalid input: the position, what was found, what was expected, and a hint. */
 export interface Position {
   readonly file: string;
-  /** From 1. */
+  /** 1-based, as is `column`. */
   readonly line: number;
   readonly column: number;
 }
@@ -9,18 +9,21 @@ export interface Position {
 export interface Diagnostic {
   readonly severity: 'error' | 'warning' | 'note';
   readonly at: Position;
-  /** One sentence. Where Redis itself would refuse the input, its own text is quoted. */
+  /** One sentence. If Redis itself would reject the input, this quotes its error message. */
   readonly message: string;
-  /** The text at the position, shortened; empty when there is none to show. */
+  /** The text at the position, shortened. Empty if there is none to show. */
   readonly found: string;
   readonly expected: string;
-  /** What to do: the nearest valid word, the directive to add, the file to mount. Empty when nothing better is known. */
+  /**
+   * A suggested fix, such as the closest valid word, a directive to add or a file to mount. Empty if none is
+   * known.
+   */
   readonly hint: string;
-  /** The rule of `sentinelsim check` that this is a case of, where that is known. */
+  /** Id of the `sentinelsim check` rule that covers this diagnostic, if any. */
   readonly rule?: string;
 }
 
-/** Input that cannot be used. The command line prints the diagnostics and exits 2. */
+/** Invalid input. The CLI prints the diagnostics and exits with status 2. */
 export class InputError extends Error {
   readonly diagnostics: readonly Diagnostic[];
 
@@ -31,12 +34,15 @@ export class InputError extends Error {
   }
 }
 
-/** Also one of code that was bundled apart, and has a class of its own. */
+/**
+ * Unlike `instanceof`, also recognizes an InputError from another bundle, which has its own copy of the
+ * class.
+ */
 export function isInputError(error: unknown): error is InputError {
   return error instanceof Error && error.name === 'InputError' && 'diagnostics' in error;
 }
 
-/** `file:line:column: severity: message`, then what was found and expected, then the way out. */
+/** Formats `file:line:column: severity: message`, followed by lines for found, expected and the hint. */
 export function formatDiagnostic(diagnostic: Diagnostic): string {
   const { at, severity, message, found, expected, hint } = diagnostic;
   const lines = [`${at.file}:${at.line}:${at.column}: ${severity}: ${message}`];

@@ -1,4 +1,4 @@
-/** Durations as Docker reads them. */
+/** Parses durations in Go's syntax, as Docker does. */
 
 const UNITS_MS: Readonly<Record<string, number>> = {
   ns: 0.000_001,
@@ -13,7 +13,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 };
 const PART = /(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h|d|w)/g;
 
-/** `1m30s`; null: no duration. */
+/** Parses a duration such as `1m30s` into ms. Null if the text is invalid. */
 export function durationMs(text: string): number | null {
   if (text === '0') return 0;
   if (text === '' || text.replace(PART, '') !== '') return null;

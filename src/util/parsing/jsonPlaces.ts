@@ -1,13 +1,16 @@
-/** Where things stand in a JSON text: JSON.parse tells neither where a value is nor, on every platform, where it failed. */
+/**
+ * Finds offsets in JSON text. JSON.parse reports neither where a value is nor, on all platforms, where
+ * parsing failed.
+ */
 import { JsonScanner, type Path } from './jsonScanner.ts';
 
-/** Where a text stops being JSON. */
+/** The offset of a syntax error, and what was expected there. */
 export interface JsonFault {
   readonly offset: number;
   readonly expected: string;
 }
 
-/** The first token that cannot stand where it does; null when the text is one JSON value. */
+/** Returns the first syntax error. Null if the text is exactly one valid JSON value. */
 export function jsonFault(text: string): JsonFault | null {
   const scanner = new JsonScanner(text);
   while (!scanner.isDone) {
@@ -18,27 +21,31 @@ export function jsonFault(text: string): JsonFault | null {
   return scanner.skipSpace() ? { offset: scanner.start, expected: scanner.expected } : null;
 }
 
-/** Where the value at a path begins, or the nearest one around it, in the JSON value that begins at `from`. */
+/**
+ * Returns the offset of the value at `path`, or of its closest existing ancestor, within the JSON value that
+ * starts at `from`.
+ */
 export function offsetOf(text: string, from: number, path: Path): number {
   let offset = from;
-  eachValue(text, from, (at, here) => {
-    if (here.every((key, depth) => key === path[depth])) offset = at;
+  forEachValue(text, from, (at, currentPath) => {
+    if (currentPath.every((key, depth) => key === path[depth])) offset = at;
   });
   return offset;
 }
 
-/** Where the members of the list at a path begin. */
+/** Returns the offset of each element of the array at `path`. */
 export function memberOffsets(text: string, path: Path): number[] {
   const offsets: number[] = [];
-  eachValue(text, 0, (at, here) => {
-    const isMember = here.length === path.length + 1 && path.every((key, depth) => key === here[depth]);
-    if (isMember) offsets.push(at);
+  forEachValue(text, 0, (at, currentPath) => {
+    const isElement =
+      currentPath.length === path.length + 1 && path.every((key, depth) => key === currentPath[depth]);
+    if (isElement) offsets.push(at);
   });
   return offsets;
 }
 
-/** `text` is JSON. */
-function eachValue(text: string, from: number, visit: (offset: number, path: Path) => void): void {
+/** Visits every value in document order. `text` must be valid JSON. */
+function forEachValue(text: string, from: number, visit: (offset: number, path: Path) => void): void {
   const scanner = new JsonScanner(text, from);
   while (!scanner.isDone) {
     if (scanner.next() !== 'value') continue;

@@ -1,11 +1,11 @@
-/** The grammar of JSON, token by token, with the path to where one is. */
+/** A JSON tokenizer that checks the grammar and tracks the path to the current value. */
 
 /** Keys and indices that lead to a value. */
 export type Path = readonly PropertyKey[];
 
-type Awaited = 'value' | 'value or ]' | 'key' | 'key or }' | ':' | ', or ]' | ', or }' | 'end';
+type ScannerState = 'value' | 'value or ]' | 'key' | 'key or }' | ':' | ', or ]' | ', or }' | 'end';
 
-const EXPECTED: Readonly<Record<Awaited, string>> = {
+const EXPECTED: Readonly<Record<ScannerState, string>> = {
   value: 'a JSON value',
   'value or ]': 'a JSON value or ]',
   key: 'a name in double quotes',
@@ -25,74 +25,77 @@ export class JsonScanner {
   readonly #text: string;
   readonly #path: PropertyKey[] = [];
   readonly #closers: ('}' | ']')[] = [];
-  #awaited: Awaited = 'value';
-  #at: number;
-  /** Where the token that was read last begins, or what stands in its place. */
+  #state: ScannerState = 'value';
+  #offset: number;
+  /** Offset of the last token read, or of the invalid text found instead. */
   start: number;
 
   constructor(text: string, from = 0) {
     this.#text = text;
-    this.#at = from;
+    this.#offset = from;
     this.start = from;
   }
 
-  /** To the value that was read last; changes with every token. */
+  /** Path of the last value read. The array is mutated as scanning continues. */
   get path(): Path {
     return this.#path;
   }
 
   get isDone(): boolean {
-    return this.#awaited === 'end';
+    return this.#state === 'end';
   }
 
   get expected(): string {
-    return EXPECTED[this.#awaited];
+    return EXPECTED[this.#state];
   }
 
-  /** Moves `start` to the next character that is no space; false when there is none. */
+  /** Moves `start` to the next non-whitespace character. Returns false at the end of the text. */
   skipSpace(): boolean {
-    SPACE.lastIndex = this.#at;
+    SPACE.lastIndex = this.#offset;
     SPACE.test(this.#text);
     this.start = SPACE.lastIndex;
     return this.start < this.#text.length;
   }
 
-  /** What the next token is; null when it cannot stand here. */
+  /**
+   * Reads the next token: `value` starts a value, `sign` is a key or punctuation. Null if the token is
+   * invalid here.
+   */
   next(): 'value' | 'sign' | null {
     this.skipSpace();
     TOKEN.lastIndex = this.start;
     const token = TOKEN.exec(this.#text)?.[0];
     if (token === undefined) return null;
-    this.#at = TOKEN.lastIndex;
-    if (this.#awaited.startsWith('value') && !/^[}\]:,]/.test(token)) return 'value';
-    return this.#takeSign(token) ? 'sign' : null;
+    this.#offset = TOKEN.lastIndex;
+    if (this.#state.startsWith('value') && !/^[}\]:,]/.test(token)) return 'value';
+    return this.#consumeSyntax(token) ? 'sign' : null;
   }
 
-  /** Goes into the value that `next` has found, or past it when it is a word. */
+  /** Enters the object or array that `next` found, or moves past a scalar. */
   enter(): void {
     const opener = this.#text[this.start];
     if (opener === '{') this.#open('}', 'key or }', '');
     else if (opener === '[') this.#open(']', 'value or ]', 0);
-    else this.#awaited = this.#afterValue();
+    else this.#state = this.#afterValue();
   }
 
-  #open(closer: '}' | ']', awaited: Awaited, first: PropertyKey): void {
+  #open(closer: '}' | ']', state: ScannerState, first: PropertyKey): void {
     this.#closers.push(closer);
     this.#path.push(first);
-    this.#awaited = awaited;
+    this.#state = state;
   }
 
-  #takeSign(token: string): boolean {
+  #consumeSyntax(token: string): boolean {
     const closer = this.#closers.at(-1);
-    if (token.startsWith('"') && this.#awaited.startsWith('key')) {
+    if (token.startsWith('"') && this.#state.startsWith('key')) {
       this.#path[this.#path.length - 1] = JSON.parse(token) as string;
-      this.#awaited = ':';
-    } else if (token === ':' && this.#awaited === ':') this.#awaited = 'value';
-    else if (token === ',' && this.#awaited.startsWith(',')) this.#nextMember();
-    else if (token === closer && this.#awaited.endsWith(`or ${closer}`)) {
+      this.#state = ':';
+    } else if (token === ':' && this.#state === ':') this.#state = 'value';
+    else if (token === ',' && this.#state.startsWith(',')) this.#nextMember();
+    else if (token === closer && this.#state.endsWith(`or ${closer}`)) {
       this.#closers.pop();
       this.#path.pop();
-      this.#awaited = this.#afterValue();
+      this.#state = this.#afterValue();
     } else return false;
     return true;
   }
@@ -100,10 +103,10 @@ export class JsonScanner {
   #nextMember(): void {
     const inList = this.#closers.at(-1) === ']';
     if (inList) this.#path[this.#path.length - 1] = (this.#path.at(-1) as number) + 1;
-    this.#awaited = inList ? 'value' : 'key';
+    this.#state = inList ? 'value' : 'key';
   }
 
-  #afterValue(): Awaited {
+  #afterValue(): ScannerState {
     const closer = this.#closers.at(-1);
     return closer === undefined ? 'end' : `, or ${closer}`;
   }

@@ -1,6 +1,9 @@
-/** The nearest valid word for a likely typo. */
+/** Suggests the closest valid word for a likely typo. */
 
-/** Edits between two words: insertions, deletions, substitutions and swaps of neighbours (optimal string alignment). */
+/**
+ * Counts insertions, deletions, substitutions and adjacent transpositions (optimal string alignment
+ * distance).
+ */
 function editDistance(a: string, b: string): number {
   let beforePrevious: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, j) => j);
@@ -20,12 +23,12 @@ function editDistance(a: string, b: string): number {
   return previous[b.length]!;
 }
 
-const WORD_MAX = 64;
-const BEGINNING_MIN = 4;
+const MAX_WORD_LENGTH = 64;
+const MIN_PREFIX_LENGTH = 4;
 
-/** The candidate nearest to `word`, or null when none is near enough to be meant. */
+/** Returns the candidate closest to `word`. Null if none is close enough to be a likely typo. */
 function nearestWord(word: string, candidates: Iterable<string>): string | null {
-  if (word.length > WORD_MAX) return null;
+  if (word.length > MAX_WORD_LENGTH) return null;
   const limit = Math.max(1, Math.floor(word.length / 3));
   let best: string | null = null;
   let bestDistance = limit + 1;
@@ -40,15 +43,20 @@ function nearestWord(word: string, candidates: Iterable<string>): string | null 
   return best;
 }
 
-/** `down-after` for down-after-milliseconds. */
-function begunWord(word: string, candidates: readonly string[]): string | null {
-  const begun = word.length < BEGINNING_MIN ? [] : candidates.filter((each) => each.startsWith(word));
-  return begun.length === 1 ? begun[0]! : null;
+/**
+ * Returns the only candidate that starts with `word`, such as down-after-milliseconds for `down-after`. Null
+ * otherwise.
+ */
+function uniqueCompletion(word: string, candidates: readonly string[]): string | null {
+  const matches = word.length < MIN_PREFIX_LENGTH ? [] : candidates.filter((each) => each.startsWith(word));
+  return matches.length === 1 ? matches[0]! : null;
 }
 
-/** `did you mean x?`, or the candidates themselves when they are few, or nothing. */
+/**
+ * Returns `did you mean x?`, or else lists the candidates if there are few, or else returns an empty string.
+ */
 export function suggestion(word: string, candidates: readonly string[]): string {
-  const nearest = nearestWord(word, candidates) ?? begunWord(word, candidates);
+  const nearest = nearestWord(word, candidates) ?? uniqueCompletion(word, candidates);
   if (nearest !== null) return `did you mean ${nearest}?`;
   return candidates.length > 0 && candidates.length <= 12 ? `one of ${candidates.join(', ')}` : '';
 }

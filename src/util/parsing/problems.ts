@@ -1,10 +1,10 @@
-/** Collecting diagnostics: a reader goes on after an error, so that one look shows them all. */
+/** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 import { type Diagnostic, InputError, type Position } from './diagnostic.ts';
 
-/** What a reader has found so far, in the order of finding. */
+/** The diagnostics collected so far, in the order they were found. */
 export type Problems = Diagnostic[];
 
-/** The parts of a diagnostic that may be left out. */
+/** The optional fields of a diagnostic. */
 export interface Details {
   readonly found?: string;
   readonly expected?: string;
@@ -12,18 +12,21 @@ export interface Details {
   readonly rule?: string;
 }
 
-/** The rule of what is no fault of the deployment: we cannot follow it. */
+/** Rule id for input that sentinelsim cannot interpret, which is not a defect of the deployment. */
 export const UNKNOWN = 'unknown';
 
-/** The rule of what was read in place of a file that is missing: errors may be about that. */
+/**
+ * Rule id for the warning that a substitute was read for a missing file. Other errors may stem from the
+ * substitute.
+ */
 export const STAND_IN = 'stand-in';
 
-const SHOWN_MAX = 120;
+const MAX_FOUND_LENGTH = 120;
 
-/** A text short enough to be shown, on one line. */
+/** Collapses a text to one line and truncates it for display. */
 function shorten(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim();
-  return line.length <= SHOWN_MAX ? line : `${line.slice(0, SHOWN_MAX - 3)}...`;
+  return line.length <= MAX_FOUND_LENGTH ? line : `${line.slice(0, MAX_FOUND_LENGTH - 3)}...`;
 }
 
 function add(
@@ -34,8 +37,8 @@ function add(
   details: Details,
 ): void {
   const { found = '', expected = '', hint = '', rule } = details;
-  const known = rule === undefined ? {} : { rule };
-  problems.push({ severity, at, message, found: shorten(found), expected, hint, ...known });
+  const ruleField = rule === undefined ? {} : { rule };
+  problems.push({ severity, at, message, found: shorten(found), expected, hint, ...ruleField });
 }
 
 export function addError(problems: Problems, at: Position, message: string, details: Details = {}): void {
@@ -54,7 +57,10 @@ export function hasErrors(problems: Problems): boolean {
   return problems.some((problem) => problem.severity === 'error');
 }
 
-/** Each diagnostic once: a file or an anchor that several nodes share is read for each of them. */
+/**
+ * Removes duplicates, which occur because a file or YAML anchor that several nodes share is parsed once per
+ * node.
+ */
 export function distinct(problems: readonly Diagnostic[]): readonly Diagnostic[] {
   const seen = new Set<string>();
   return problems.filter((problem) => {
@@ -63,19 +69,19 @@ export function distinct(problems: readonly Diagnostic[]): readonly Diagnostic[]
   });
 }
 
-/** All errors so far, as what is thrown, and what was read in place of missing files. */
+/** Builds an InputError from all errors so far, plus any warnings about substitutes for missing files. */
 export function inputError(problems: Problems): InputError {
   const all = distinct(problems);
   const errors = all.filter(({ severity }) => severity === 'error');
   return new InputError([...errors, ...all.filter(({ rule }) => rule === STAND_IN)]);
 }
 
-/** Throws all the errors at once, if there are any. */
+/** Throws an InputError with all errors, if there are any. */
 export function throwErrors(problems: Problems): void {
   if (hasErrors(problems)) throw inputError(problems);
 }
 
-/** The start of a file, for what concerns the file as a whole. */
+/** Returns line 1, column 1, for diagnostics about a whole file. */
 export function startOf(file: string): Position {
   return { file, line: 1, column: 1 };
 }

@@ -1,35 +1,38 @@
-/** Reading files: every way in which this fails is news for the user, never an exception of the platform. */
+/** Reads input files. Failures are returned as messages for the user and never thrown. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import type { Position } from './diagnostic.ts';
 
-/** A file's text, or why there is none: the error in one sentence, and a way out. */
+/** A file's text, or a one-sentence error with a hint. */
 export type Opened =
   | {
       readonly file: string;
       readonly text: string;
-      /** Where a line comes from, in a file that a script wrote. */
+      /** For a file that a script generated: returns the source position that produced a line. */
       readonly placeOf?: (line: string) => Position;
     }
   | {
       readonly error: string;
       readonly hint: string;
-      /** The file that is probably meant: what is wrong in it is worth showing at once. */
+      /**
+       * The file that the user probably intended. Callers may read it instead, to report its problems in the
+       * same pass.
+       */
       readonly meant?: string;
-      /** There is a folder in its place. */
+      /** Whether the path is a folder instead of a file. */
       readonly isFolder?: boolean;
     };
 
-/** As Opened, before decoding. */
+/** Like `FileReadResult`, but with undecoded bytes. */
 export type OpenedBytes = { readonly bytes: Uint8Array } | { readonly error: string; readonly hint: string };
 
-const CONFIG_FILE_BYTES_MAX = 1_048_576;
+const MAX_CONFIG_FILE_BYTES = 1_048_576;
 
 function errorCode(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : String(error);
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const ERRNO_MESSAGES: Readonly<Record<string, string>> = {
   ENOENT: 'No such file or directory',
   EACCES: 'Permission denied',
   EPERM: 'Operation not permitted',
@@ -39,35 +42,35 @@ const REASONS: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'File name too long',
 };
 
-function reasonOf(error: unknown): string {
+function errnoMessage(error: unknown): string {
   const code = errorCode(error);
-  return REASONS[code] ?? code;
+  return ERRNO_MESSAGES[code] ?? code;
 }
 
-/** Texts that stand in place of files, or beside them. */
-let texts: ReadonlyMap<string, string> = new Map();
+/** In-memory file contents by path. They override files on disk or add new ones. */
+let fileOverrides: ReadonlyMap<string, string> = new Map();
 
 export function textsInForce(): ReadonlyMap<string, string> {
-  return texts;
+  return fileOverrides;
 }
 
-/** From now on these files are read as if they had these texts. */
-export function useTexts(others: ReadonlyMap<string, string>): void {
-  texts = others;
+/** Replaces the in-memory file overrides for all later reads. */
+export function useTexts(overrides: ReadonlyMap<string, string>): void {
+  fileOverrides = overrides;
 }
 
-/** Reads something as if files had these texts. */
-export function withTexts<Result>(others: ReadonlyMap<string, string>, read: () => Result): Result {
-  const before = texts;
-  useTexts(others);
+/** Calls `read` with the given file overrides, then restores the previous ones. */
+export function withTexts<Result>(overrides: ReadonlyMap<string, string>, read: () => Result): Result {
+  const previous = fileOverrides;
+  useTexts(overrides);
   try {
     return read();
   } finally {
-    useTexts(before);
+    useTexts(previous);
   }
 }
 
-/** Whether whoever has an account on this machine may write there. */
+/** Whether the path is world-writable. */
 export function isWritableByAll(path: string): boolean {
   try {
     return (statSync(path).mode & 0o002) !== 0;
@@ -76,7 +79,7 @@ export function isWritableByAll(path: string): boolean {
   }
 }
 
-/** Whether a file may be run; where no file has such a mark, as on Windows, all may. */
+/** Whether the file has an execute bit. Always true on Windows, which has no such bit. */
 export function isExecutable(path: string): boolean {
   if (sep === '\\') return true;
   try {
@@ -86,7 +89,7 @@ export function isExecutable(path: string): boolean {
   }
 }
 
-/** The file names of a folder in byte order, or none when it cannot be read. */
+/** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
 export function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder).sort();
@@ -95,14 +98,14 @@ export function listFolder(folder: string): readonly string[] {
   }
 }
 
-/** A path that is written in a file of this folder. */
-export function pathFrom(folder: string, written: string): string {
-  return isAbsolute(written) ? written : join(folder, written);
+/** Resolves a path that appears in a file of `folder`. */
+export function pathFrom(folder: string, path: string): string {
+  return isAbsolute(path) ? path : join(folder, path);
 }
 
-/** What a path leads to. */
+/** Returns the type of file system entry at a path. */
 export function pathKind(path: string): 'file' | 'folder' | 'other' | 'missing' {
-  if (texts.has(path)) return 'file';
+  if (fileOverrides.has(path)) return 'file';
   try {
     const stat = statSync(path);
     if (stat.isDirectory()) return 'folder';
@@ -117,47 +120,49 @@ function decode(file: string, bytes: Uint8Array, encoding = 'utf-8'): Opened {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     if (!text.includes('\0')) return { file, text };
   } catch {
-    // Falls through to the same news.
+    // Invalid encoding gives the same error as a NUL byte.
   }
   return { error: 'the file is no text: it has bytes that are not UTF-8', hint: 'name a text file' };
 }
 
-/** The text of a file of at most `bytesMax`, 1 MiB unless given. */
-export function readText(file: string, bytesMax = CONFIG_FILE_BYTES_MAX): Opened {
-  const bytes = readBytes(file, bytesMax);
+/** Reads a UTF-8 file of at most `maxBytes` (default 1 MiB). */
+export function readText(file: string, maxBytes = MAX_CONFIG_FILE_BYTES): Opened {
+  const bytes = readBytes(file, maxBytes);
   return 'error' in bytes ? bytes : decode(file, bytes.bytes);
 }
 
-/** YAML may be UTF-16, as some editors and shells of Windows save it, if a byte-order mark says so. */
+/**
+ * Reads a YAML file. Also accepts UTF-16 with a byte order mark, as some Windows editors and shells write it.
+ */
 export function readYamlText(file: string): Opened {
-  const opened = readBytes(file, CONFIG_FILE_BYTES_MAX);
-  if ('error' in opened) return opened;
-  const [first, second] = opened.bytes;
-  const isLittle = first === 0xff && second === 0xfe;
-  const isBig = first === 0xfe && second === 0xff;
-  return decode(file, opened.bytes, isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8');
+  const result = readBytes(file, MAX_CONFIG_FILE_BYTES);
+  if ('error' in result) return result;
+  const [first, second] = result.bytes;
+  const isLittleEndian = first === 0xff && second === 0xfe;
+  const isBigEndian = first === 0xfe && second === 0xff;
+  return decode(file, result.bytes, isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8');
 }
 
-/** The bytes of a file of at most `bytesMax`. */
-export function readBytes(file: string, bytesMax: number): OpenedBytes {
-  const text = texts.size === 0 ? undefined : texts.get(resolve(file));
+/** Reads a file of at most `maxBytes`. */
+export function readBytes(file: string, maxBytes: number): OpenedBytes {
+  const text = fileOverrides.size === 0 ? undefined : fileOverrides.get(resolve(file));
   if (text !== undefined) return { bytes: new TextEncoder().encode(text) };
   try {
     const stat = statSync(file);
     if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'name a file' };
     if (!stat.isFile()) return { error: 'cannot read the file: not a regular file', hint: 'name a file' };
-    if (stat.size > bytesMax) {
-      const hint = `at most ${Math.floor(bytesMax / CONFIG_FILE_BYTES_MAX)} MiB is read`;
+    if (stat.size > maxBytes) {
+      const hint = `at most ${Math.floor(maxBytes / MAX_CONFIG_FILE_BYTES)} MiB is read`;
       return { error: `the file is too large: ${stat.size} bytes`, hint };
     }
     return { bytes: readFileSync(file) };
   } catch (error) {
-    return { error: `cannot read the file: ${reasonOf(error)}`, hint: nearbyHint(file, listFolder) };
+    return { error: `cannot read the file: ${errnoMessage(error)}`, hint: similarFileHint(file, listFolder) };
   }
 }
 
-/** A name in the same folder that differs in a letter or two is likely to be meant. */
-function nearbyHint(file: string, list: (folder: string) => readonly string[]): string {
+/** Suggests a file in the same folder whose name differs only in case or extension. */
+function similarFileHint(file: string, list: (folder: string) => readonly string[]): string {
   const names = list(dirname(file));
   const wanted = basename(file).toLowerCase();
   const near = names.find((name) => name.toLowerCase() === wanted || sameStem(name, wanted));
@@ -165,7 +170,7 @@ function nearbyHint(file: string, list: (folder: string) => readonly string[]): 
 }
 
 function sameStem(name: string, wanted: string): boolean {
-  // What begins with a dot has no extension there: `.env` and `.gitignore` have nothing in common.
+  // A leading dot does not start an extension: `.env` and `.gitignore` must not match.
   const stem = (text: string) => text.replace(/(?<=.)\.[^.]*$/, '').toLowerCase();
   return stem(name) === stem(wanted);
 }

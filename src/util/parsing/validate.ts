@@ -1,4 +1,7 @@
-/** Checks a YAML tree against a schema; every mismatch becomes a diagnostic at the value or key that is at fault. */
+/**
+ * Validates a YAML tree against a Zod schema. Each mismatch becomes a diagnostic at the offending key or
+ * value.
+ */
 import * as z from 'zod';
 import type { Position } from './diagnostic.ts';
 import { suggestion } from './nearest.ts';
@@ -8,16 +11,16 @@ import { toPlain, type YamlNode } from './yamlTree.ts';
 type Issue = z.core.$ZodIssue;
 type Path = readonly PropertyKey[];
 
-function step(node: YamlNode, key: PropertyKey): YamlNode | undefined {
+function childAt(node: YamlNode, key: PropertyKey): YamlNode | undefined {
   if (node.kind === 'mapping') return node.entries.get(String(key))?.value;
   return node.kind === 'list' ? node.items[Number(key)] : undefined;
 }
 
-/** The deepest value along the path that exists. */
+/** Returns the deepest node along the path that exists. */
 function locate(root: YamlNode, path: Path): YamlNode {
   let node = root;
   for (const key of path) {
-    const next = step(node, key);
+    const next = childAt(node, key);
     if (next === undefined) return node;
     node = next;
   }
@@ -52,19 +55,22 @@ function knownKeys(schema: z.core.$ZodType, path: Path): readonly string[] {
   return [...new Set(keys)];
 }
 
-/** An alternative that knows all keys of the mapping: something else is wrong than a key. */
-function meantBy(schema: z.core.$ZodType, node: YamlNode, path: Path): z.ZodObject | undefined {
+/**
+ * Finds an object schema at `path` that knows every key of the mapping. If there is one, the real error is
+ * not an unknown key.
+ */
+function intendedSchema(schema: z.core.$ZodType, node: YamlNode, path: Path): z.ZodObject | undefined {
   const keys = node.kind === 'mapping' ? [...node.entries.keys()] : [];
   return schemasAt(schema, path)
     .filter((known) => known instanceof z.ZodObject)
     .find(({ shape }) => keys.every((key) => Object.hasOwn(shape, key)));
 }
 
-function keyPlace(node: YamlNode, key: string): Position {
+function keyPosition(node: YamlNode, key: string): Position {
   return (node.kind === 'mapping' ? node.entries.get(key)?.keyAt : undefined) ?? node.at;
 }
 
-const TYPE_WORDS: Readonly<Record<string, string>> = {
+const TYPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   string: 'a text',
   number: 'a number',
   int: 'a whole number',
@@ -76,15 +82,18 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
 };
 
 function expectedBy(issue: Issue): string {
-  if (issue.code === 'invalid_type') return TYPE_WORDS[issue.expected] ?? issue.expected;
+  if (issue.code === 'invalid_type') return TYPE_DESCRIPTIONS[issue.expected] ?? issue.expected;
   if (issue.code === 'invalid_value') return `one of ${issue.values.map(String).join(', ')}`;
   if (issue.code === 'too_big') return `at most ${issue.maximum}`;
   if (issue.code === 'too_small') return `at least ${issue.minimum}`;
   return '';
 }
 
-/** The alternative of a union whose outer type fits, best with all keys: its complaints are the telling ones. */
-function fittingBranch(issue: Issue): readonly Issue[] | undefined {
+/**
+ * Returns the issues of the union branch that was most likely intended: its outer type fits and, if possible,
+ * it knows all keys.
+ */
+function closestUnionBranch(issue: Issue): readonly Issue[] | undefined {
   if (issue.code !== 'invalid_union') return undefined;
   const fitting = issue.errors.filter(
     (branch) =>
@@ -105,7 +114,7 @@ function reportUnknownKeys(
   const expected = known.length > 0 ? `one of ${known.join(', ')}` : '';
   for (const key of keys) {
     const hint = suggestion(key, known);
-    addError(problems, keyPlace(locate(root, path), key), `unknown key ${key}`, {
+    addError(problems, keyPosition(locate(root, path), key), `unknown key ${key}`, {
       found: key,
       expected,
       hint: hint === expected ? 'one of these, or leave it out' : hint,
@@ -120,19 +129,19 @@ function reportIssue(
   path: Path,
   problems: Problems,
 ): void {
-  const branch = fittingBranch(issue);
+  const branch = closestUnionBranch(issue);
   if (branch !== undefined) {
     for (const inner of branch) reportIssue(schema, root, inner, [...path, ...inner.path], problems);
     return;
   }
   if (issue.code === 'unrecognized_keys') {
-    const meant = meantBy(schema, locate(root, path), path);
-    if (meant === undefined) reportUnknownKeys(schema, root, path, issue.keys, problems);
-    else check(meant, locate(root, path), problems);
+    const intended = intendedSchema(schema, locate(root, path), path);
+    if (intended === undefined) reportUnknownKeys(schema, root, path, issue.keys, problems);
+    else check(intended, locate(root, path), problems);
     return;
   }
   const node = locate(root, path);
-  const missing = path.length > 0 && step(locate(root, path.slice(0, -1)), path.at(-1)!) === undefined;
+  const missing = path.length > 0 && childAt(locate(root, path.slice(0, -1)), path.at(-1)!) === undefined;
   if (missing) {
     addError(problems, node.at, `${String(path.at(-1))} is missing`, { expected: expectedBy(issue) });
     return;
@@ -143,7 +152,10 @@ function reportIssue(
   addError(problems, node.at, message, { found: textOf(node), expected: expectedBy(issue) });
 }
 
-/** The value when it has the schema's shape, otherwise null, with the reasons in `problems`. */
+/**
+ * Returns the parsed value if it matches the schema. Otherwise adds diagnostics to `problems` and returns
+ * null.
+ */
 export function check<T extends z.ZodType>(schema: T, node: YamlNode, problems: Problems): z.infer<T> | null {
   const result = schema.safeParse(toPlain(node), { reportInput: true });
   if (result.success) return result.data;

@@ -1,34 +1,35 @@
 /**
- * Go's YAML reader, which Docker Compose has, takes quoted text, `[...]` and `{...}` whose further lines stand too far left.
- * This moves such lines to the right, which changes nothing in what they say.
+ * Go's YAML parser, which Docker Compose uses, accepts under-indented continuation lines in quoted strings,
+ * `[...]` and `{...}`. This module indents such lines so that a strict parser accepts them; their meaning
+ * does not change.
  */
 
 export interface Moved {
   readonly text: string;
-  /** Line, from 1 → by how many columns it was moved. */
+  /** Number of columns added, by 1-based line number. */
   readonly columns: ReadonlyMap<number, number>;
 }
 
-interface Scan {
-  /** The quotation mark that the text is inside of; empty: none. */
+interface ScanState {
+  /** The quote character of the string being scanned. Empty outside quoted strings. */
   quote: string;
-  /** Open brackets. */
+  /** Number of open brackets. */
   depth: number;
-  /** A value may begin here, so that a quotation mark opens one. */
+  /** Whether a value may start here, in which case a quote character opens a string. */
   isStart: boolean;
-  /** Where the last key or dash of the line stands. */
+  /** Column of the line's last key or dash. */
   keyColumn: number;
-  /** Lines further right than this belong to a text after `|` or `>`; null: there is none. */
+  /** Lines indented beyond this column belong to a block scalar (`|` or `>`). Null outside block scalars. */
   blockColumn: number | null;
 }
 
-/** Far enough for all that people write. */
-const WIDTH_MAX = 100;
+/** Maximum indentation to add; enough for hand-written files. */
+const MAX_INDENT = 100;
 
-const BLOCK_TEXT = /^[|>][-+\d]*\s*(?:#.*)?$/;
+const BLOCK_SCALAR_HEADER = /^[|>][-+\d]*\s*(?:#.*)?$/;
 
-/** The index after the quoted text that goes on at `i`. */
-function passQuoted(scan: Scan, line: string, i: number): number {
+/** Advances by one character or escape sequence within a quoted string. Returns the next index. */
+function scanQuoted(scan: ScanState, line: string, i: number): number {
   if (line[i] === '\\' && scan.quote === '"') return i + 2;
   if (line[i] !== scan.quote) return i + 1;
   if (scan.quote === "'" && line[i + 1] === "'") return i + 2;
@@ -36,35 +37,35 @@ function passQuoted(scan: Scan, line: string, i: number): number {
   return i + 1;
 }
 
-/** The index after what begins at `i`. */
-function passStart(scan: Scan, line: string, i: number): number {
-  const letter = line[i]!;
-  if (letter === '&' || letter === '!') return i + /^\S+/.exec(line.slice(i))![0].length;
-  if (scan.depth === 0 && BLOCK_TEXT.test(line.slice(i))) {
+/** Scans the token at `i`, where a value may start. Returns the next index. */
+function scanValueStart(scan: ScanState, line: string, i: number): number {
+  const char = line[i]!;
+  if (char === '&' || char === '!') return i + /^\S+/.exec(line.slice(i))![0].length;
+  if (scan.depth === 0 && BLOCK_SCALAR_HEADER.test(line.slice(i))) {
     scan.blockColumn = scan.keyColumn;
     return line.length;
   }
   if (scan.depth === 0) scan.keyColumn = i;
   if (/^[-?](?:\s|$)/.test(line.slice(i, i + 2))) return i + 1;
   scan.isStart = false;
-  if (letter === '"' || letter === "'") scan.quote = letter;
-  else if (letter === '[' || letter === '{') openBracket(scan);
-  else return passPlain(scan, line, i);
+  if (char === '"' || char === "'") scan.quote = char;
+  else if (char === '[' || char === '{') openBracket(scan);
+  else return scanPlain(scan, line, i);
   return i + 1;
 }
 
-function openBracket(scan: Scan): void {
+function openBracket(scan: ScanState): void {
   scan.depth++;
   scan.isStart = true;
 }
 
-function passPlain(scan: Scan, line: string, i: number): number {
-  const letter = line[i]!;
-  if (letter === ':' && /^(?:\s|$)/.test(line.slice(i + 1, i + 2))) scan.isStart = true;
+function scanPlain(scan: ScanState, line: string, i: number): number {
+  const char = line[i]!;
+  if (char === ':' && /^(?:\s|$)/.test(line.slice(i + 1, i + 2))) scan.isStart = true;
   else if (scan.depth > 0) {
-    if (letter === ',') scan.isStart = true;
-    else if (letter === '[' || letter === '{') openBracket(scan);
-    else if (letter === ']' || letter === '}') {
+    if (char === ',') scan.isStart = true;
+    else if (char === '[' || char === '{') openBracket(scan);
+    else if (char === ']' || char === '}') {
       scan.depth--;
       scan.isStart = false;
     }
@@ -72,17 +73,17 @@ function passPlain(scan: Scan, line: string, i: number): number {
   return i + 1;
 }
 
-function passLine(scan: Scan, line: string): void {
+function scanLine(scan: ScanState, line: string): void {
   for (let i = 0; i < line.length; ) {
-    if (scan.quote !== '') i = passQuoted(scan, line, i);
+    if (scan.quote !== '') i = scanQuoted(scan, line, i);
     else if (/\s/.test(line[i]!)) i++;
     else if (line[i] === '#' && (i === 0 || /\s/.test(line[i - 1]!))) return;
-    else i = scan.isStart ? passStart(scan, line, i) : passPlain(scan, line, i);
+    else i = scan.isStart ? scanValueStart(scan, line, i) : scanPlain(scan, line, i);
   }
 }
 
-/** Whether the line belongs to a text after `|` or `>`. */
-function isBlockText(scan: Scan, line: string): boolean {
+/** Whether the line belongs to a block scalar (`|` or `>`). */
+function isInBlockScalar(scan: ScanState, line: string): boolean {
   if (scan.blockColumn === null) return false;
   if (line.trim() === '' || line.search(/\S/) > scan.blockColumn) return true;
   scan.blockColumn = null;
@@ -90,17 +91,17 @@ function isBlockText(scan: Scan, line: string): boolean {
 }
 
 export function moveOutdented(text: string): Moved {
-  const scan: Scan = { quote: '', depth: 0, isStart: true, keyColumn: 0, blockColumn: null };
+  const scan: ScanState = { quote: '', depth: 0, isStart: true, keyColumn: 0, blockColumn: null };
   const columns = new Map<number, number>();
   let width = 0;
   const lines = text.split('\n').map((line, index) => {
-    if (isBlockText(scan, line)) return line;
+    if (isInBlockScalar(scan, line)) return line;
     const isInside = scan.quote !== '' || scan.depth > 0;
     if (!isInside) {
       scan.isStart = true;
-      width = Math.min(line.length, WIDTH_MAX);
+      width = Math.min(line.length, MAX_INDENT);
     }
-    passLine(scan, line);
+    scanLine(scan, line);
     if (!isInside || line.trim() === '') return line;
     columns.set(index + 1, width);
     return ' '.repeat(width) + line;

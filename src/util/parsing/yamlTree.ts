@@ -1,6 +1,6 @@
 /**
- * YAML as a tree in which every value knows its position; anchors and merge keys are already followed. The number of
- * values is limited, so that a few lines of nested aliases cannot grow without bound.
+ * Parses YAML into a tree in which every value has its source position, with aliases and merge keys resolved.
+ * The node count is limited, so that a few lines of nested aliases cannot expand without bound.
  */
 import {
   type Document,
@@ -23,13 +23,13 @@ interface YamlScalar {
   readonly kind: 'scalar';
   readonly at: Position;
   readonly value: string | number | boolean | null;
-  /** As written, without quotes. */
+  /** The source text, without quotes. */
   readonly text: string;
-  /** Column of the first character of the text itself: after an opening quote. */
+  /** Column at which the text starts, after any opening quote. */
   readonly textColumn: number;
-  /** Written as folded text (`>`), whose lines are joined with blanks. */
+  /** Set for a folded block scalar (`>`), whose lines are joined with spaces. */
   readonly folded?: true;
-  /** Variables in it that have no value. */
+  /** Names of interpolated variables in the text that are not set. */
   readonly unset?: readonly string[];
 }
 
@@ -42,7 +42,7 @@ interface YamlList {
 export interface YamlEntry {
   readonly keyAt: Position;
   readonly value: YamlNode;
-  /** A tag of the file's own before the value, such as `!reset`. */
+  /** A local tag on the value, such as `!reset`. */
   readonly tag?: string;
 }
 
@@ -54,26 +54,26 @@ export interface YamlMapping {
 
 export type YamlNode = YamlScalar | YamlList | YamlMapping;
 
-const NODES_MAX = 50_000;
-const DEPTH_MAX = 64;
+const MAX_NODES = 50_000;
+const MAX_DEPTH = 64;
 
-class TooLarge extends Error {}
+class TooLargeError extends Error {}
 
-interface Reading {
+interface ParseContext {
   readonly file: string;
   readonly lines: LineCounter;
-  /** Line → columns by which it was moved to the right before it was parsed. */
+  /** Columns of indentation added before parsing, by line number. */
   readonly moved: Moved['columns'];
-  /** Anchor → the value that has it, so far. */
+  /** The anchors seen so far, by name. */
   readonly anchors: Map<string, unknown>;
   readonly problems: Problems;
   nodes: number;
 }
 
-function positionOf(reading: Reading, offset: number | undefined): Position {
-  const { line, col } = reading.lines.linePos(offset ?? 0);
-  const column = col - (reading.moved.get(line) ?? 0);
-  return { file: reading.file, line: Math.max(1, line), column: Math.max(1, column) };
+function positionOf(context: ParseContext, offset: number | undefined): Position {
+  const { line, col } = context.lines.linePos(offset ?? 0);
+  const column = col - (context.moved.get(line) ?? 0);
+  return { file: context.file, line: Math.max(1, line), column: Math.max(1, column) };
 }
 
 function rangeStart(node: unknown): number | undefined {
@@ -101,32 +101,32 @@ function isMerge(pair: Pair): boolean {
   return isScalar(pair.key) && pair.key.value === '<<';
 }
 
-function ownTag(node: unknown): { readonly tag?: string } {
+function localTag(node: unknown): { readonly tag?: string } {
   const tag = (node as { tag?: unknown } | null)?.tag;
   return typeof tag === 'string' && /^!\w/.test(tag) ? { tag } : {};
 }
 
-function reportTwice(reading: Reading, at: Position, key: string): void {
-  addError(reading.problems, at, `the YAML cannot be read: ${key} is there twice`, {
+function reportDuplicateKey(context: ParseContext, at: Position, key: string): void {
+  addError(context.problems, at, `the YAML cannot be read: ${key} is there twice`, {
     expected: 'each key once',
     hint: 'remove one, or put what both have under the first',
   });
 }
 
-/** Merge keys first, so that the mapping's own entries win. */
-function readMapping(reading: Reading, map: YAMLMap, at: Position, depth: number): YamlMapping {
+/** Reads a mapping. Its own entries override those from a merge key. */
+function readMapping(context: ParseContext, map: YAMLMap, at: Position, depth: number): YamlMapping {
   const merged = new Map<string, YamlEntry>();
   const own = new Map<string, YamlEntry>();
   let merges = 0;
   for (const pair of map.items) {
-    const value = readNode(reading, pair.value, depth + 1, rangeStart(pair.key));
+    const value = readNode(context, pair.value, depth + 1, rangeStart(pair.key));
     if (isMerge(pair)) {
-      if (++merges > 1) reportTwice(reading, positionOf(reading, rangeStart(pair.key)), '<<');
+      if (++merges > 1) reportDuplicateKey(context, positionOf(context, rangeStart(pair.key)), '<<');
       mergeInto(merged, value);
     } else {
-      const key = readNode(reading, pair.key, depth + 1);
-      if (key.kind === 'scalar' && own.has(key.text)) reportTwice(reading, key.at, key.text);
-      own.set(key.kind === 'scalar' ? key.text : '?', { keyAt: key.at, value, ...ownTag(pair.value) });
+      const key = readNode(context, pair.key, depth + 1);
+      if (key.kind === 'scalar' && own.has(key.text)) reportDuplicateKey(context, key.at, key.text);
+      own.set(key.kind === 'scalar' ? key.text : '?', { keyAt: key.at, value, ...localTag(pair.value) });
     }
   }
   return { kind: 'mapping', at, entries: new Map([...merged, ...own]) };
@@ -140,44 +140,47 @@ function mergeInto(merged: Map<string, YamlEntry>, value: YamlNode): void {
   }
 }
 
-/** A value is read again for each alias: then its anchors may have been given to others further down. */
-function noteAnchor({ anchors }: Reading, node: Node): void {
+/**
+ * Registers a node's anchor. Aliased nodes are read again, which must not override a later anchor of the same
+ * name.
+ */
+function registerAnchor({ anchors }: ParseContext, node: Node): void {
   const { anchor } = node as { anchor?: string };
   if (anchor === undefined) return;
   const before = rangeStart(anchors.get(anchor)) ?? -1;
   if (before < (rangeStart(node) ?? 0)) anchors.set(anchor, node);
 }
 
-function readNode(reading: Reading, node: unknown, depth: number, parentStart?: number): YamlNode {
-  if (++reading.nodes > NODES_MAX || depth > DEPTH_MAX) throw new TooLarge();
-  const at = positionOf(reading, rangeStart(node) ?? parentStart);
+function readNode(context: ParseContext, node: unknown, depth: number, parentStart?: number): YamlNode {
+  if (++context.nodes > MAX_NODES || depth > MAX_DEPTH) throw new TooLargeError();
+  const at = positionOf(context, rangeStart(node) ?? parentStart);
   if (isAlias(node)) {
-    const target = reading.anchors.get(node.source);
+    const target = context.anchors.get(node.source);
     if (target === undefined) {
-      addError(reading.problems, at, `there is no anchor &${node.source} before this alias`, {
+      addError(context.problems, at, `there is no anchor &${node.source} before this alias`, {
         found: `*${node.source}`,
         expected: 'the name of an anchor further up',
       });
     }
-    return readNode(reading, target, depth + 1, rangeStart(node));
+    return readNode(context, target, depth + 1, rangeStart(node));
   }
-  if (isNode(node)) noteAnchor(reading, node);
-  if (isMap(node)) return readMapping(reading, node, at, depth);
+  if (isNode(node)) registerAnchor(context, node);
+  if (isMap(node)) return readMapping(context, node, at, depth);
   if (isSeq(node)) {
     return {
       kind: 'list',
       at,
-      items: node.items.map((item) => readNode(reading, item, depth + 1, rangeStart(node))),
+      items: node.items.map((item) => readNode(context, item, depth + 1, rangeStart(node))),
     };
   }
   return readScalar(node, at);
 }
 
-function reportSyntax(reading: Reading, document: Document.Parsed): void {
+function reportSyntax(context: ParseContext, document: Document.Parsed): void {
   for (const error of document.errors) {
     addError(
-      reading.problems,
-      positionOf(reading, error.pos[0]),
+      context.problems,
+      positionOf(context, error.pos[0]),
       `the YAML cannot be read: ${firstLine(error)}`,
       { expected: 'well-formed YAML' },
     );
@@ -189,32 +192,37 @@ function firstLine(error: Error): string {
   return line.includes('call stack') ? 'it is nested too deep' : line;
 }
 
-/** readMapping looks for keys that are there twice: the parser would compare all with all. */
+/**
+ * `uniqueKeys` is off because the parser's check is quadratic; `readMapping` reports duplicate keys instead.
+ */
 const OPTIONS = { merge: false, prettyErrors: false, logLevel: 'silent', uniqueKeys: false } as const;
 
-const BRACKETS_MAX = 1_000;
+const MAX_OPEN_BRACKETS = 1_000;
 
-/** The parser is slow with thousands of open brackets. Those in texts count too: there they are few. */
+/**
+ * The parser is slow with thousands of open brackets. Brackets in strings are counted too, but there are few
+ * of those.
+ */
 function hasTooManyBrackets(text: string): boolean {
   let open = 0;
   for (const [bracket] of text.matchAll(/[[\]{}]/g)) {
     open += bracket === '[' || bracket === '{' ? 1 : -1;
-    if (open > BRACKETS_MAX) return true;
+    if (open > MAX_OPEN_BRACKETS) return true;
   }
   return false;
 }
 
 function reportTooLarge(file: string, problems: Problems): void {
   addError(problems, startOf(file), 'the YAML grows too large when its aliases are followed', {
-    expected: `at most ${NODES_MAX} values, nested at most ${DEPTH_MAX} deep`,
+    expected: `at most ${MAX_NODES} values, nested at most ${MAX_DEPTH} deep`,
   });
 }
 
-/** All documents of a text; null: it cannot be parsed at all. */
+/** Parses all documents in a text. Null if the text cannot be parsed at all. */
 function parse(text: string, lines: LineCounter, file: string, problems: Problems): Document.Parsed[] | null {
   if (hasTooManyBrackets(text)) {
     addError(problems, startOf(file), 'the YAML is nested too deep', {
-      expected: `values nested at most ${DEPTH_MAX} deep`,
+      expected: `values nested at most ${MAX_DEPTH} deep`,
     });
     return null;
   }
@@ -228,65 +236,67 @@ function parse(text: string, lines: LineCounter, file: string, problems: Problem
   }
 }
 
-function readDocument(reading: Reading, document: Document.Parsed | undefined): YamlNode | null {
+function readDocument(context: ParseContext, document: Document.Parsed | undefined): YamlNode | null {
   if (document !== undefined && document.errors.length > 0) {
-    reportSyntax(reading, document);
+    reportSyntax(context, document);
     return null;
   }
   try {
-    return readNode(reading, document?.contents ?? null, 0);
+    return readNode(context, document?.contents ?? null, 0);
   } catch (error) {
-    if (!(error instanceof TooLarge) && !(error instanceof RangeError)) throw error;
-    reportTooLarge(reading.file, reading.problems);
+    if (!(error instanceof TooLargeError) && !(error instanceof RangeError)) throw error;
+    reportTooLarge(context.file, context.problems);
     return null;
   }
 }
 
-/** Reads one YAML document; null when it cannot be read, with the reasons in `problems`. */
+/** Parses one YAML document. On failure, adds diagnostics to `problems` and returns null. */
 export function readYaml(text: string, file: string, problems: Problems): YamlNode | null {
   const lines = new LineCounter();
   const documents = parse(text, lines, file, problems);
-  const reading: Reading = { file, lines, moved: new Map(), anchors: new Map(), problems, nodes: 0 };
-  return documents === null ? null : readDocument(reading, documents[0]);
+  const context: ParseContext = { file, lines, moved: new Map(), anchors: new Map(), problems, nodes: 0 };
+  return documents === null ? null : readDocument(context, documents[0]);
 }
 
 function readAll({ text, columns }: Moved, file: string, problems: Problems): readonly YamlNode[] {
   const lines = new LineCounter();
   const documents = parse(text, lines, file, problems) ?? [];
-  const reading: Reading = { file, lines, moved: columns, anchors: new Map(), problems, nodes: 0 };
+  const context: ParseContext = { file, lines, moved: columns, anchors: new Map(), problems, nodes: 0 };
   return documents.flatMap((document) => {
-    reading.anchors.clear();
-    return readDocument(reading, document) ?? [];
+    context.anchors.clear();
+    return readDocument(context, document) ?? [];
   });
 }
 
-/** Reads all documents of a text as Go's reader does, which takes more than YAML allows. */
+/**
+ * Parses all documents in a text like Go's YAML parser, which also accepts under-indented continuation lines.
+ */
 export function readYamlOfGo(text: string, file: string, problems: Problems): readonly YamlNode[] {
-  const found: Problems = [];
-  const nodes = readAll({ text, columns: new Map() }, file, found);
-  const moved = hasErrors(found) ? moveOutdented(text) : null;
-  if (moved !== null && moved.columns.size > 0) {
-    const left: Problems = [];
-    const others = readAll(moved, file, left);
-    if (!hasErrors(left)) return others;
+  const strictProblems: Problems = [];
+  const nodes = readAll({ text, columns: new Map() }, file, strictProblems);
+  const reindented = hasErrors(strictProblems) ? moveOutdented(text) : null;
+  if (reindented !== null && reindented.columns.size > 0) {
+    const remainingProblems: Problems = [];
+    const reindentedNodes = readAll(reindented, file, remainingProblems);
+    if (!hasErrors(remainingProblems)) return reindentedNodes;
   }
-  problems.push(...found);
+  problems.push(...strictProblems);
   return nodes;
 }
 
-/** The same value as plain JavaScript data. */
+/** Converts a node to plain JavaScript data. */
 export function toPlain(node: YamlNode): unknown {
   if (node.kind === 'scalar') return node.value;
   if (node.kind === 'list') return node.items.map(toPlain);
   return Object.fromEntries([...node.entries].map(([key, entry]) => [key, toPlain(entry.value)]));
 }
 
-/** The value under a key; undefined when there is none. */
+/** Returns the value under a key, or undefined if there is none. */
 export function child(node: YamlNode | undefined, key: string): YamlNode | undefined {
   return node?.kind === 'mapping' ? node.entries.get(key)?.value : undefined;
 }
 
-/** The text of a scalar under a key; undefined when there is none or it is no scalar. */
+/** Returns the text of the scalar under a key, or undefined if the value is missing, null or not a scalar. */
 export function childText(node: YamlNode | undefined, key: string): string | undefined {
   const value = child(node, key);
   return value?.kind === 'scalar' && value.value !== null ? value.text : undefined;
@@ -296,7 +306,7 @@ export function entriesOf(node: YamlNode | undefined): readonly (readonly [strin
   return node?.kind === 'mapping' ? [...node.entries] : [];
 }
 
-/** The items of a list, a single scalar as a list of one, or nothing. */
+/** Returns the items of a list. Any other node becomes a list of one, and undefined an empty list. */
 export function itemsOf(node: YamlNode | undefined): readonly YamlNode[] {
   if (node === undefined) return [];
   return node.kind === 'list' ? node.items : [node];

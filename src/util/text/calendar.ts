@@ -1,27 +1,33 @@
-/** Calendar time as logs and people write it. Milliseconds of the Unix epoch; a local time is read as if it were UTC. */
+/**
+ * Parses and formats calendar times, as in logs and options. Values are Unix epoch ms; a local time is
+ * treated as UTC.
+ */
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** A time of which the year may be missing, as up to Redis 4. */
+/** A log timestamp. The year is null in logs of Redis 4 and earlier, which omit it. */
 export interface Stamp {
   readonly year: number | null;
-  /** From 0. */
+  /** 0-based. */
   readonly month: number;
   readonly day: number;
   /** Milliseconds since midnight. */
   readonly dayMs: number;
 }
 
-/** The number of an English month name, from 0; -1 for anything else. */
+/** Returns the 0-based index of a three-letter English month name, or -1. */
 export function monthNumber(name: string): number {
   return MONTHS.indexOf(name);
 }
 
-export function stampMs(stamp: Stamp, year: number): number {
-  return Date.UTC(year, stamp.month, stamp.day) + stamp.dayMs;
+export function stampMs(timestamp: Stamp, year: number): number {
+  return Date.UTC(year, timestamp.month, timestamp.day) + timestamp.dayMs;
 }
 
-/** `10:00:00` and `123` in milliseconds since midnight; null when it is no time of day. */
+/**
+ * Converts a time such as `10:00:00` and a fraction such as `123` to ms since midnight. Null if the time is
+ * invalid.
+ */
 export function timeOfDay(clock: string, fraction: string): number | null {
   const [hours, minutes, seconds] = clock.split(':').map(Number);
   if (hours === undefined || minutes === undefined || seconds === undefined) return null;
@@ -29,7 +35,7 @@ export function timeOfDay(clock: string, fraction: string): number | null {
   return ((hours * 60 + minutes) * 60 + seconds) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
 }
 
-/** `Z`, `+02:00`, `-0330`: minutes east of Greenwich; null for anything else. */
+/** Parses `Z`, `+02:00` or `-0330` into minutes east of UTC. Null if the text is invalid. */
 export function parseZone(text: string): number | null {
   if (/^(z|utc|gmt)$/i.test(text)) return 0;
   const match = /^([+-])(\d{2}):?(\d{2})$/.exec(text);
@@ -37,14 +43,14 @@ export function parseZone(text: string): number | null {
   return (match[1] === '-' ? -1 : 1) * (Number(match[2]) * 60 + Number(match[3]));
 }
 
-/** What `ctime` prints: `Mon Nov 23 21:10:28 2026`. */
+/** Parses the `ctime` format: `Mon Nov 23 21:10:28 2026`. */
 export function parseCtime(text: string): number | null {
   const match = /^[A-Z][a-z]{2} ([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d:\d\d) (\d{4})$/.exec(text.trim());
   if (match === null) return null;
   return fromParts(Number(match[4]), monthNumber(match[1]!), Number(match[2]), match[3]!, '');
 }
 
-/** An instant: the local time, and the zone in minutes when one is written. */
+/** A local time, with its UTC offset in minutes if one was given. */
 export interface Instant {
   readonly localMs: number;
   readonly zoneMin: number | null;
@@ -54,7 +60,7 @@ const ISO = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?\s*(Z|U
 const REDIS =
   /^(\d{1,2}) ([A-Z][a-z]{2}) (\d{4}) (\d\d:\d\d:\d\d)(?:\.(\d{1,3}))?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/;
 
-/** `2026-11-23T21:10:07.352Z`, or a stamp pasted from a Redis log; a zone may follow. */
+/** Parses `2026-11-23T21:10:07.352Z` or a Redis log timestamp, each with an optional zone. */
 export function parseInstant(text: string): Instant | null {
   const iso = ISO.exec(text.trim());
   const redis = iso === null ? REDIS.exec(text.trim()) : null;
@@ -77,7 +83,7 @@ function fromParts(year: number, month: number, day: number, clock: string, frac
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
-/** As `ctime` prints it. */
+/** Formats a time as `ctime` does. */
 export function formatCtime(localMs: number): string {
   const date = new Date(localMs);
   const iso = date.toISOString();
@@ -85,7 +91,7 @@ export function formatCtime(localMs: number): string {
   return `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${day} ${iso.slice(11, 19)} ${iso.slice(0, 4)}`;
 }
 
-/** As a Redis log writes it: `23 Nov 2026 21:10:07.352`. */
+/** Formats a time as a Redis log does: `23 Nov 2026 21:10:07.352`. */
 export function formatStamp(localMs: number): string {
   const iso = new Date(localMs).toISOString();
   return `${iso.slice(8, 10)} ${MONTHS[Number(iso.slice(5, 7)) - 1]} ${iso.slice(0, 4)} ${iso.slice(11, 23)}`;

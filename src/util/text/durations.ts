@@ -1,4 +1,6 @@
-/** Durations as a person writes them (`500us`, `20ms`, `5s`, `3m`, `1h`) in integer microseconds. */
+/**
+ * Parses and formats durations such as `500us`, `20ms`, `5s`, `3m` and `1h`. Values are integer microseconds.
+ */
 import type { Range } from '../../../models/random.ts';
 
 const UNIT_US: Readonly<Record<string, number>> = {
@@ -9,22 +11,25 @@ const UNIT_US: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 
-/** A year: longer is a mistake. */
-const LONGEST_US = 365 * 24 * 3_600_000_000;
+/** One year. A longer duration is treated as a mistake. */
+const MAX_DURATION_US = 365 * 24 * 3_600_000_000;
 
 export const DURATION = /^\d+(\.\d+)?(us|ms|s|m|h)$/;
 export const SIGNED_DURATION = /^-?\d+(\.\d+)?(us|ms|s|m|h)$/;
 export const DURATION_RANGE = /^\d+(\.\d+)?(us|ms|s|m|h)\.\.\d+(\.\d+)?(us|ms|s|m|h)$/;
 
-/** Microseconds, or null when the text is no duration. A fraction of a microsecond is none. */
+/** Returns the duration rounded to whole microseconds. Null if the text is invalid or exceeds a year. */
 export function parseDuration(text: string): number | null {
   const match = /^(-?\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(text);
   if (match === null) return null;
   const microseconds = Math.round(Number(match[1]) * UNIT_US[match[2]!]!);
-  return Math.abs(microseconds) <= LONGEST_US ? microseconds : null;
+  return Math.abs(microseconds) <= MAX_DURATION_US ? microseconds : null;
 }
 
-/** `15s..25s`, or one duration as a range of one value; null when it is neither or runs backwards. */
+/**
+ * Parses `15s..25s`, or a single duration as a range of one value. Null if the text is invalid or the range
+ * is reversed.
+ */
 export function parseDurationRange(text: string): Range | null {
   const [first, second = first, ...rest] = text.split('..');
   const min = parseDuration(first ?? '');
@@ -32,7 +37,7 @@ export function parseDurationRange(text: string): Range | null {
   return min === null || max === null || min > max || rest.length > 0 ? null : { min, max };
 }
 
-/** What is wrong with a value that stands where a duration belongs. */
+/** Returns an error message that says why a value is not a valid duration. */
 export function explainDuration(input: unknown, signed = false): string {
   const text = typeof input === 'string' ? input.trim() : String(input);
   if (/^-?\d+(\.\d+)?$/.test(text)) {
@@ -49,7 +54,9 @@ export function explainDuration(input: unknown, signed = false): string {
   return `${text === '' || input === null ? 'nothing' : text} is no duration`;
 }
 
-/** The shortest exact form: `20s`, `1500ms`, `50us`. */
+/**
+ * Formats a duration exactly, in the largest of s, ms and us that gives an integer: `20s`, `1500ms`, `50us`.
+ */
 export function durationText(us: number): string {
   if (us % 1_000_000 === 0) return `${us / 1_000_000}s`;
   return us % 1000 === 0 ? `${us / 1000}ms` : `${us}us`;

@@ -1,4 +1,4 @@
-/** Colour as an addition: the text is the same without. */
+/** Terminal text styles. Colour is only decoration: output must read the same without it. */
 import picocolors from 'picocolors';
 
 export interface Paint {

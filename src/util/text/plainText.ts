@@ -1,20 +1,20 @@
-/** Plain data as text that another machine reads: JSON, with Maps as lists of pairs. */
+/** JSON serialization that preserves Maps, which are stored as lists of pairs. */
 
-const MAP = '$map';
+const MAP_KEY = '$map';
 
-function written(_key: string, value: unknown): unknown {
-  return value instanceof Map ? { [MAP]: [...value] } : value;
+function replacer(_key: string, value: unknown): unknown {
+  return value instanceof Map ? { [MAP_KEY]: [...value] } : value;
 }
 
-function read(_key: string, value: unknown): unknown {
-  const isMap = typeof value === 'object' && value !== null && MAP in value;
-  return isMap ? new Map(value[MAP] as [unknown, unknown][]) : value;
+function reviver(_key: string, value: unknown): unknown {
+  const isMap = typeof value === 'object' && value !== null && MAP_KEY in value;
+  return isMap ? new Map(value[MAP_KEY] as [unknown, unknown][]) : value;
 }
 
 export function plainText(data: unknown): string {
-  return JSON.stringify(data, written);
+  return JSON.stringify(data, replacer);
 }
 
 export function fromPlainText<Data>(text: string): Data {
-  return JSON.parse(text, read) as Data;
+  return JSON.parse(text, reviver) as Data;
 }

@@ -1,57 +1,62 @@
-/** How redis-cli reads a line, and how it writes a text in quotes. */
+/** Splits a line into arguments and quotes strings, both as redis-cli does. */
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
-/** The words of a line, quotes and escapes undone; null: a quote is not closed, or something follows it at once. */
+/**
+ * Splits a line into unquoted, unescaped arguments. Null if a quote is unclosed or not followed by whitespace
+ * or the line's end.
+ */
 export function wordsOf(line: string): string[] | null {
-  const words: string[] = [];
-  let at = 0;
+  const args: string[] = [];
+  let index = 0;
   for (;;) {
-    while (/\s/.test(line[at] ?? '')) at++;
-    if (at >= line.length) return words;
-    let word = '';
-    while (at < line.length && !/\s/.test(line[at]!)) {
-      const quote = line[at]!;
+    while (/\s/.test(line[index] ?? '')) index++;
+    if (index >= line.length) return args;
+    let arg = '';
+    while (index < line.length && !/\s/.test(line[index]!)) {
+      const quote = line[index]!;
       if (quote !== '"' && quote !== "'") {
-        word += line[at++];
+        arg += line[index++];
         continue;
       }
-      const end = closing(line, at, quote);
+      const end = findClosingQuote(line, index, quote);
       if (end < 0 || /\S/.test(line[end + 1] ?? ' ')) return null;
-      const inside = line.slice(at + 1, end);
-      word += quote === '"' ? unescaped(inside) : inside.replaceAll("\\'", "'");
-      at = end + 1;
+      const inside = line.slice(index + 1, end);
+      arg += quote === '"' ? unescapeText(inside) : inside.replaceAll("\\'", "'");
+      index = end + 1;
     }
-    words.push(word);
+    args.push(arg);
   }
 }
 
-function closing(line: string, open: number, quote: string): number {
-  for (let at = open + 1; at < line.length; at++) {
-    if (line[at] === '\\') at++;
-    else if (line[at] === quote) return at;
+function findClosingQuote(line: string, open: number, quote: string): number {
+  for (let index = open + 1; index < line.length; index++) {
+    if (line[index] === '\\') index++;
+    else if (line[index] === quote) return index;
   }
   return -1;
 }
 
-function unescaped(text: string): string {
+function unescapeText(text: string): string {
   return text.replace(/\\(?:x([0-9a-fA-F]{2})|(.))/gs, (_, code?: string, letter?: string) =>
     code === undefined ? (ESCAPES[letter!] ?? letter!) : String.fromCharCode(Number.parseInt(code, 16)),
   );
 }
 
-/** In quotes, as `"a\"b"`; bytes that cannot be printed as `\x00`. */
+/** Quotes a string, as in `"a\"b"`. Unprintable bytes are written like `\x00`. */
 export function quotedText(text: string): string {
   let quoted = '"';
-  for (const byte of new TextEncoder().encode(text)) quoted += quotedByte(byte);
+  for (const byte of new TextEncoder().encode(text)) quoted += escapeByte(byte);
   return `${quoted}"`;
 }
 
-const LETTERS = new Map(Object.entries(ESCAPES).map(([letter, text]) => [text.charCodeAt(0), `\\${letter}`]));
+const ESCAPE_BY_BYTE = new Map(
+  Object.entries(ESCAPES).map(([letter, text]) => [text.charCodeAt(0), `\\${letter}`]),
+);
 
-function quotedByte(byte: number): string {
+function escapeByte(byte: number): string {
   if (byte === 0x22 || byte === 0x5c) return `\\${String.fromCharCode(byte)}`;
-  const letter = LETTERS.get(byte);
+  const letter = ESCAPE_BY_BYTE.get(byte);
   if (letter !== undefined) return letter;
   return byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : `\\x${byte.toString(16).padStart(2, '0')}`;
 }

@@ -1,35 +1,35 @@
-/** Commands for a shell, ready to paste. */
+/** Formats shell commands that the user can paste. */
 import { PAGE_WIDTH } from './wrap.ts';
 
-/** A word as a shell takes it. */
-export function quoted(word: string): string {
-  return /^[\w./@:+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+/** Quotes an argument for a POSIX shell, if it needs quoting. */
+export function quoted(arg: string): string {
+  return /^[\w./@:+=,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 }
 
-/** Words of which an option and its value stay together. */
-function units(words: readonly string[]): string[] {
+/** Quotes the arguments and joins each option with its value, so that no line break separates them. */
+function groupOptions(args: readonly string[]): string[] {
   const result: string[] = [];
   let option: string | null = null;
-  for (const word of words) {
-    const isOption: boolean = word.startsWith('--');
-    if (option !== null) result.push(isOption ? option : `${option} ${quoted(word)}`);
-    else if (!isOption) result.push(quoted(word));
-    option = isOption ? word : null;
+  for (const arg of args) {
+    const isOption: boolean = arg.startsWith('--');
+    if (option !== null) result.push(isOption ? option : `${option} ${quoted(arg)}`);
+    else if (!isOption) result.push(quoted(arg));
+    option = isOption ? arg : null;
   }
   return option === null ? result : [...result, option];
 }
 
-/** The command in lines that fit beside a label, each but the last with the shell's mark that it goes on. */
-export function foldCommand(words: readonly string[], labelWidth: number): string[] {
-  const room = PAGE_WIDTH - labelWidth - 2;
+/** Wraps a command to fit beside a label, ending all lines but the last with a backslash. */
+export function foldCommand(args: readonly string[], labelWidth: number): string[] {
+  const maxWidth = PAGE_WIDTH - labelWidth - 2;
   const lines: string[] = [];
   let line = '';
-  for (const unit of units(words)) {
-    if (line === '') line = unit;
-    else if (line.length + 1 + unit.length <= room) line += ` ${unit}`;
+  for (const group of groupOptions(args)) {
+    if (line === '') line = group;
+    else if (line.length + 1 + group.length <= maxWidth) line += ` ${group}`;
     else {
       lines.push(`${line} \\`);
-      line = `  ${unit}`;
+      line = `  ${group}`;
     }
   }
   return [...lines, line];

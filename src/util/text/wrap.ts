@@ -1,8 +1,8 @@
-/** Folding text to a width. All texts are measured before colour is added. */
+/** Wraps text to a width. Widths are measured before colour codes are added. */
 
 export const PAGE_WIDTH = 100;
 
-/** Lines of at most `width` characters, broken at spaces; a longer word stands alone. */
+/** Breaks text at spaces into lines of at most `width` characters. A longer word gets its own line. */
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
@@ -18,23 +18,23 @@ export function wrap(text: string, width: number): string[] {
   return lines;
 }
 
-/** Pieces joined by ` · `, broken between pieces where possible. */
-export function wrapPieces(pieces: readonly string[], width: number): string[] {
+/** Joins items with ` · `, breaking lines between items where possible. */
+export function wrapPieces(items: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const piece of pieces) {
-    if (line === '') line = piece;
-    else if (line.length + 3 + piece.length <= width) line += ` · ${piece}`;
+  for (const item of items) {
+    if (line === '') line = item;
+    else if (line.length + 3 + item.length <= width) line += ` · ${item}`;
     else {
       lines.push(...wrap(line, width));
-      line = piece;
+      line = item;
     }
   }
   if (line !== '') lines.push(...wrap(line, width));
   return lines;
 }
 
-/** A label in a column of its own, then the lines. */
+/** Indents the lines by `labelWidth` and puts the label in front of the first. */
 export function labelled(label: string, lines: readonly string[], labelWidth: number): string[] {
   return lines.map((line, index) => `${(index === 0 ? label : '').padEnd(labelWidth)}${line}`);
 }

@@ -1,7 +1,7 @@
-/** How figures of a year look: as many digits as mean something. */
+/** Formats a study's per-year estimates, showing only the significant digits. */
 import { thousands } from './numbers.ts';
 
-/** `0.03`, `1.7`, `13`, `2,418`. */
+/** Formats a count: `0.03`, `1.7`, `13`, `2,418`. */
 export function yearlyCount(value: number): string {
   if (value >= 9.95) return thousands(Math.round(value));
   if (value === 0) return '0';
@@ -19,7 +19,7 @@ function unitOf(ms: number): (typeof UNITS)[number] {
   return UNITS.find(([, length]) => ms >= 1.95 * length) ?? UNITS[3];
 }
 
-/** `42 s`, `8.3 min`, `3.1 h`, `12 days`. */
+/** Formats a duration: `42 s`, `8.3 min`, `3.1 h`, `12 days`. */
 export function yearlySpan(ms: number): string {
   const [unit, length] = unitOf(ms);
   return `${yearlyCount(ms / length)} ${unit}`;
@@ -29,9 +29,9 @@ export function yearlyText(value: number, unit: 'ms' | 'count'): string {
   return unit === 'ms' ? yearlySpan(value) : yearlyCount(value);
 }
 
-/** `8.3 ±0.2 min`. */
-export function withReach(value: number, reach: number, unit: 'ms' | 'count'): string {
-  if (unit === 'count') return `${yearlyCount(value)} ±${yearlyCount(reach)}`;
+/** Formats a value with its margin of error: `8.3 ±0.2 min`. */
+export function withReach(value: number, margin: number, unit: 'ms' | 'count'): string {
+  if (unit === 'count') return `${yearlyCount(value)} ±${yearlyCount(margin)}`;
   const [name, length] = unitOf(value);
-  return `${yearlyCount(value / length)} ±${yearlyCount(reach / length)} ${name}`;
+  return `${yearlyCount(value / length)} ±${yearlyCount(margin / length)} ${name}`;
 }

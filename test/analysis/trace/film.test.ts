@@ -8,16 +8,16 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const prepared = prepare('examples/scenarios/master-kill.yaml');
-const film = filmOf(prepared, 1);
+const trace = filmOf(prepared, 1);
 
-test('one master, two replicas: whoever films a run does not change it', () => {
-  expect(JSON.stringify(film.document)).toBe(JSON.stringify(simulate(prepared, 1).document));
+test('one master, two replicas: recording a trace does not change the run', () => {
+  expect(JSON.stringify(trace.document)).toBe(JSON.stringify(simulate(prepared, 1).document));
 });
 
-test('S-SDOWN-2 three Sentinels hear nothing of a dead master until they hold it for down', () => {
-  for (const opinions of Object.values(film.sentinels)) {
-    const { track, silences } = opinions.mymaster!;
-    const sdownAt = track.find(({ shot }) => shot?.sdown)!.t;
+test('S-SDOWN-2 each of three Sentinels records a silence from the crash of the master until after SDOWN', () => {
+  for (const histories of Object.values(trace.sentinels)) {
+    const { track, silences } = histories.mymaster!;
+    const sdownAt = track.find(({ snapshot }) => snapshot?.sdown)!.t;
     const [from, to] = silences[0]!;
     expect(from).toBeGreaterThan(-1000);
     expect(sdownAt - from).toBeGreaterThanOrEqual(5000);
@@ -25,8 +25,13 @@ test('S-SDOWN-2 three Sentinels hear nothing of a dead master until they hold it
   }
 });
 
-test('a server that is killed is down from that instant, and takes no writes once it is back without replicas', () => {
-  const states = film.servers.r1!.map(({ t, shot }) => [t, shot.life, shot.role, shot.refuses]);
+test('a killed server is down from that instant, and refuses writes after it restarts without replicas', () => {
+  const states = trace.servers.r1!.map(({ t, snapshot }) => [
+    t,
+    snapshot.status,
+    snapshot.role,
+    snapshot.refuses,
+  ]);
   expect(states).toContainEqual([0, 'down', 'replica', null]);
   expect(
     states.some(
@@ -35,8 +40,8 @@ test('a server that is killed is down from that instant, and takes no writes onc
   ).toBe(true);
 });
 
-test('S-VOTE-2 each vote that was given crosses the network and comes back', () => {
-  const { kind, notes, sentAt } = film.messages;
+test('S-VOTE-2 each granted vote appears as a request with its reply', () => {
+  const { kind, notes, sentAt } = trace.messages;
   const votes = [...notes].filter(([row]) => MESSAGE_KINDS[kind[row]!] === 'vote' && sentAt[row]! < 6000);
   expect(votes.map(([, { text, answer }]) => [text, answer])).toEqual([
     ['vote for me', 'my vote'],
@@ -44,11 +49,11 @@ test('S-VOTE-2 each vote that was given crosses the network and comes back', () 
   ]);
 });
 
-test('messages to a dead server never arrive; every answer comes after its question has arrived', () => {
-  const play = new Simulation(prepared, 1);
+test('messages to a dead server never arrive, and every reply arrives after its request', () => {
+  const simulation = new Simulation(prepared, 1);
   const log = new ExchangeLog(0);
-  play.cluster.world.traffic = log;
-  play.runTo(8_000_000);
+  simulation.cluster.world.traffic = log;
+  simulation.runTo(8_000_000);
   expect(log.exchanges.length).toBeGreaterThan(1000);
   for (const { sentUs, arrivedUs, answeredUs } of log.exchanges) {
     if (arrivedUs >= 0) expect(arrivedUs).toBeGreaterThan(sentUs);
@@ -57,7 +62,7 @@ test('messages to a dead server never arrive; every answer comes after its quest
   expect(log.exchanges.some(({ arrivedUs }) => arrivedUs < 0)).toBe(true);
 });
 
-test('--trace messages tells who promotes the replica, and what it answers', () => {
+test('--trace messages shows which Sentinel promotes the replica, and the reply', () => {
   const line = [...traceLines(prepared, 1)].find((each) => each.includes('SLAVEOF NO ONE'));
   expect(line).toMatch(/^ +5\.\d{3} s {2}s\d → r2 {2}50 µs {2}SLAVEOF NO ONE {2}⇒ QUEUED, after /);
 });

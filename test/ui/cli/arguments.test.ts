@@ -10,33 +10,33 @@ const run = {
   color: true,
 };
 
-describe('the command line', () => {
-  it('reads a run with its defaults', () => {
+describe('argument parsing', () => {
+  it('applies the defaults of run', () => {
     expect(readArguments(['run', 'x.yaml'])).toEqual(run);
   });
 
-  it('reads every option', () => {
-    const words = 'run x.yaml --seed 7 --runs 20 --json --out y.jsonl --quiet --no-color'.split(' ');
+  it('parses every option of run', () => {
+    const args = 'run x.yaml --seed 7 --runs 20 --json --out y.jsonl --quiet --no-color'.split(' ');
     const expected = { ...run, seed: 7, runs: 20, json: true, out: 'y.jsonl', quiet: true, color: false };
-    expect(readArguments(words)).toEqual(expected);
+    expect(readArguments(args)).toEqual(expected);
   });
 
-  it('reads where configuration files run, in one list or in several', () => {
-    const words = 'run conf --hosts a=10.0.0.1,b=10.0.0.2 --hosts c=db3'.split(' ');
+  it('merges comma-separated and repeated --hosts values', () => {
+    const args = 'run conf --hosts a=10.0.0.1,b=10.0.0.2 --hosts c=db3'.split(' ');
     const hosts = new Map([
       ['a', '10.0.0.1'],
       ['b', '10.0.0.2'],
       ['c', 'db3'],
     ]);
-    expect(readArguments(words)).toEqual({ ...run, target: 'conf', hosts });
+    expect(readArguments(args)).toEqual({ ...run, target: 'conf', hosts });
   });
 
-  it.each([[[]], [['--help']], [['run', '--help']]])('helps: %j', (words) => {
-    const request = readArguments(words);
+  it.each([[[]], [['--help']], [['run', '--help']]])('returns the help for %j', (args) => {
+    const request = readArguments(args);
     expect(request).toMatchObject({ command: 'text', text: expect.stringContaining('Examples:') });
   });
 
-  it('names its version', () => {
+  it('returns the version for --version', () => {
     expect(readArguments(['--version'])).toMatchObject({ text: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
   });
 
@@ -52,7 +52,7 @@ describe('the command line', () => {
     ['run x --require y', /no option --require here: it is one of test and explore/],
     ['rum x', /Did you mean run\?/],
     ['run x y', /too many arguments/],
-  ])('refuses %s', (line, message) => {
+  ])('rejects %s', (line, message) => {
     expect(() => readArguments(line.split(' '))).toThrow(message);
   });
 });
@@ -67,11 +67,14 @@ it.each([
   [true, true, { TERM: 'dumb' }, false],
   [false, true, { FORCE_COLOR: '1' }, true],
   [false, false, { FORCE_COLOR: '1' }, false],
-])('colours: terminal %s, asked %s, %j → %s', (isTTY, asked, environment, expected) => {
-  expect(wantsColour(stream(isTTY), asked, environment)).toBe(expected);
-});
+])(
+  'colour output: terminal %s, allowed %s, environment %j → %s',
+  (isTTY, isAllowed, environment, expected) => {
+    expect(wantsColour(stream(isTTY), isAllowed, environment)).toBe(expected);
+  },
+);
 
-it('states the speed with two digits that mean something', () => {
+it('speedText rounds the speed-up to two significant digits', () => {
   expect(speedText(60_000, 2.13, ' (median of 9)')).toBe(
     '60 s simulated in 2.1 ms (median of 9), 28,000 × real time',
   );

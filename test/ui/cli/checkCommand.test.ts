@@ -1,4 +1,4 @@
-/** `sentinelsim check`: what it prints for people and programs, what it mends, and its exit status. */
+/** Tests `sentinelsim check`: output formats, fixes and exit status. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { writeFiles } from '../../support/workspace.ts';
 const SLOW = ['s*/sentinel.conf: m 5000 → m 30000'];
 const UNRESOLVED = ['s*/sentinel.conf: 10.9.0.11 → r1'];
 
-async function check(folder: string, ...words: readonly string[]) {
+async function check(folder: string, ...args: readonly string[]) {
   const texts = { out: '', err: '' };
   const stream = (name: keyof typeof texts) => ({
     write: (text: string) => {
@@ -21,7 +21,7 @@ async function check(folder: string, ...words: readonly string[]) {
     },
     once: () => {},
   });
-  const request = readArguments(['check', folder, ...words]) as CheckRequest;
+  const request = readArguments(['check', folder, ...args]) as CheckRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
   const status = await checkCommand(request, output, new AbortController().signal);
   return { status, ...texts };
@@ -29,8 +29,8 @@ async function check(folder: string, ...words: readonly string[]) {
 
 const folderWith = (changes: readonly string[]) => writeFiles(withChanges(changes));
 
-describe('for people', () => {
-  test('what is wrong, the line that shows it, and the mend, in a hundred columns', async () => {
+describe('text output', () => {
+  test('shows the finding, its source line and the fix, within 100 columns', async () => {
     const { out, status } = await check(folderWith(UNRESOLVED));
     expect(status).toBe(1);
     expect(out).toContain('1 error');
@@ -39,24 +39,24 @@ describe('for people', () => {
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
-  test('nothing is wrong: one line, and status 0', async () => {
+  test('prints one line and exits 0 if there are no findings', async () => {
     const { out, status } = await check(folderWith([]));
     expect([out.trim().split('\n').length, status]).toEqual([1, 0]);
   });
 });
 
-describe('what makes the exit status 1', () => {
+describe('exit status', () => {
   test.each([
     ['error', 0],
     ['warning', 1],
     ['never', 0],
-  ])('a warning with --fail-on %s: %i', async (severity, expected) => {
+  ])('a warning with --fail-on %s exits %i', async (severity, expected) => {
     expect((await check(folderWith(SLOW), '--fail-on', severity)).status).toBe(expected);
   });
 });
 
-describe('for programs', () => {
-  test('--json names files as seen from the folder of the deployment', async () => {
+describe('machine-readable output', () => {
+  test('--json gives file paths relative to the deployment folder', async () => {
     const { findings } = JSON.parse((await check(folderWith(SLOW), '--json')).out);
     expect(findings).toEqual([
       expect.objectContaining({
@@ -68,33 +68,33 @@ describe('for programs', () => {
     ]);
   });
 
-  test('SARIF has the rule of each result', async () => {
+  test('SARIF links each result to its rule', async () => {
     const [run] = JSON.parse((await check(folderWith(SLOW), '--format', 'sarif')).out).runs;
     expect(
       run.results.map(({ ruleIndex }: { ruleIndex: number }) => run.tool.driver.rules[ruleIndex].id),
     ).toEqual(['slow-detection']);
   });
 
-  test('annotations of GitHub stand at the line', async () => {
+  test('GitHub annotations point at the offending line', async () => {
     const { out } = await check(folderWith(SLOW), '--format', 'github');
     expect(out).toMatch(/^::warning file=.*sentinel\.conf,line=2,col=1,title=slow-detection::/);
   });
 
-  test('JUnit fails what hurts, and nothing else', async () => {
+  test('JUnit reports one failure for one warning', async () => {
     const { out } = await check(folderWith(SLOW), '--format', 'junit');
     expect(out.match(/<failure/g)).toHaveLength(1);
   });
 });
 
 describe('--fix', () => {
-  test('shows the lines, and writes nothing without a yes', async () => {
+  test('shows the diff and writes nothing without confirmation', async () => {
     const folder = folderWith(SLOW);
     const { out } = await check(folder, '--fix');
     expect(out).toContain('+ sentinel down-after-milliseconds m 5000');
     expect(readFileSync(join(folder, 's1/sentinel.conf'), 'utf8')).toContain('m 30000');
   });
 
-  test('--yes writes them; all else stays, and nothing is left to find', async () => {
+  test('--yes writes the fix, keeps the other lines and resolves the finding', async () => {
     const folder = folderWith([
       ...UNRESOLVED,
       's1/sentinel.conf: sentinel monitor → # who is master\n  sentinel monitor',
@@ -108,29 +108,29 @@ describe('--fix', () => {
   });
 });
 
-describe('what its owner allows is not told', () => {
-  test('by a comment on the line above, with a reason', async () => {
+describe('suppressing findings', () => {
+  test('an allow comment with a reason on the line above suppresses the finding', async () => {
     const comment =
       's1/sentinel.conf: sentinel down → # sentinelsim: allow slow-detection, nobody minds\nsentinel down';
     expect((await check(folderWith([...SLOW, comment]))).out).toContain('2 allowed');
   });
 
-  test('a rule that does not exist is bad input', async () => {
+  test('allowing an unknown rule is an input error', async () => {
     const folder = folderWith(['compose.yaml: one-machine: the → one-machin: the']);
     await expect(check(folder)).rejects.toThrow('did you mean one-machine?');
   });
 });
 
-test('the hook and the action call it with options that it has', () => {
+test('the pre-commit hook and the GitHub action pass only valid options', () => {
   const [hook] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8'));
-  const [, ...words] = hook.entry.split(' ');
-  expect(readArguments([...words, ...hook.args])).toMatchObject({ command: 'check', failOn: 'error' });
+  const [, ...args] = hook.entry.split(' ');
+  expect(readArguments([...args, ...hook.args])).toMatchObject({ command: 'check', failOn: 'error' });
   const { runs } = parse(readFileSync('action.yml', 'utf8'));
   const command: string = runs.steps.at(-1).run;
-  const typed = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, words]) =>
-    readArguments(words!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
+  const requests = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, args]) =>
+    readArguments(args!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
   );
-  expect(typed).toMatchObject([
+  expect(requests).toMatchObject([
     { format: 'sarif', failOn: 'never' },
     { format: 'text', failOn: 'warning' },
   ]);

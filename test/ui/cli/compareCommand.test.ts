@@ -12,7 +12,7 @@ import { readRecordings, scenarioText } from '../../conformance/recordings.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
-const NO_THREADS = new URL('file:///nowhere');
+const NO_WORKER = new URL('file:///nowhere');
 
 function write(name: string, content: unknown): string {
   const path = join(folder, name);
@@ -25,10 +25,10 @@ const scenario = write('replica-kill.yaml', scenarioText(recordings[0]!));
 const real = write('real.json', recordings);
 
 async function compare(files: readonly string[], changes: Partial<CompareRequest> = {}) {
-  const said = { out: '', err: '' };
+  const printed = { out: '', err: '' };
   const sink = (key: 'out' | 'err') => ({
     write: (text: string) => {
-      said[key] += text;
+      printed[key] += text;
       return true;
     },
     once: () => undefined,
@@ -36,18 +36,18 @@ async function compare(files: readonly string[], changes: Partial<CompareRequest
   const request = readArguments(['compare', ...files, scenario, '--runs', '20']) as CompareRequest;
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const signal = new AbortController().signal;
-  const status = await compareCommand({ ...request, ...changes }, NO_THREADS, output, signal);
-  return { status, ...said };
+  const status = await compareCommand({ ...request, ...changes }, NO_WORKER, output, signal);
+  return { status, ...printed };
 }
 
-async function complaintAbout(content: unknown): Promise<string> {
+async function errorMessageFor(content: unknown): Promise<string> {
   const failure = await compare([write('bad.json', content)]).catch((error: unknown) => error);
   expect(failure).toBeInstanceOf(InputError);
   return (failure as InputError).message.replaceAll(folder, '');
 }
 
 describe('sentinelsim compare, recordings of a replica kill', () => {
-  test('all measures agree: exit 0, the agreements in a few lines of at most 100 characters', async () => {
+  test('exits 0 with a short summary within 100 columns if all measures agree', async () => {
     const { status, out, err } = await compare([real]);
     expect(status).toBe(0);
     expect(err).toBe('');
@@ -57,7 +57,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
-  test('a list, one document a file and one a line are the same recordings', async () => {
+  test('reads a JSON array, one file per run and JSON Lines as the same recordings', async () => {
     const files = recordings.map((each, index) => write(`real-${index}.json`, each));
     const lines = write('real.jsonl', recordings.map((each) => JSON.stringify(each)).join('\n'));
     const { out } = await compare([real], { json: true });
@@ -65,7 +65,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect((await compare([lines], { json: true })).out).toBe(out);
   });
 
-  test('a recording in which the replica is noticed two seconds later: exit 1, that first, with the reason; exit 0 with --least 80', async () => {
+  test('reports SDOWN two seconds late as the first difference and exits 1, or 0 with --least 80', async () => {
     const late = recordings.map((each) => ({
       ...each,
       events: each.events.map((event) =>
@@ -80,13 +80,13 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect((await compare([write('late.json', late)], { least: 80 })).status).toBe(0);
   });
 
-  test('--all lists what agrees with its figures', async () => {
+  test('--all lists the agreeing measures with their values', async () => {
     const { out } = await compare([real], { all: true });
     expect(out).toContain('These agree\n');
     expect(out).toMatch(/\+sdown slave\n {2}count +6\/6 +3 {4}3 \.\. 3 +20\/20 +3/);
   });
 
-  test('--json is one document with every measure', async () => {
+  test('--json prints one document with every measure', async () => {
     const { out } = await compare([real], { json: true });
     const document = JSON.parse(out) as { schema: string; agree: number; measures: object[] };
     expect(document).toMatchObject({
@@ -98,7 +98,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(document.measures).toHaveLength(document.agree);
   });
 
-  test('logs of sentinels alone: what they cannot tell is not compared, and said', async () => {
+  test('with Sentinel logs only, skips the measures that are missing and says so', async () => {
     const logs = recordings.map((each) => ({
       durationMs: each.durationMs,
       events: each.events.filter(({ node }) => node.startsWith('s')),
@@ -109,39 +109,39 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(out).not.toContain('partial-resync');
   });
 
-  test('a simulated run counts as a recording', async () => {
-    const own = [21, 22, 23, 24, 25].map((seed) => simulate(prepare(scenario), seed).document);
-    expect((await compare([write('own.json', own)])).status).toBe(0);
+  test('accepts simulated runs as recordings', async () => {
+    const simulated = [21, 22, 23, 24, 25].map((seed) => simulate(prepare(scenario), seed).document);
+    expect((await compare([write('own.json', simulated)])).status).toBe(0);
   });
 
-  test('bad input: place, what was found, what is expected', async () => {
-    expect(await complaintAbout('{\n  "events": [,]\n}')).toMatch(
+  test('reports invalid input with its position, what was found and what was expected', async () => {
+    expect(await errorMessageFor('{\n  "events": [,]\n}')).toMatch(
       /^\/bad\.json:2:14: error: the file is not JSON\n {2}found {5},\]\n {2}expected {2}a JSON value or \]/,
     );
-    expect(await complaintAbout('[1]')).toMatch(
+    expect(await errorMessageFor('[1]')).toMatch(
       /^\/bad\.json:1:2: error: not a run document\n {2}found {5}1\n/,
     );
-    expect(await complaintAbout('[]')).toContain('there is no run in this file');
-    expect(await complaintAbout('{\n  "durationMs": "x",\n  "events": []\n}')).toMatch(
+    expect(await errorMessageFor('[]')).toContain('there is no run in this file');
+    expect(await errorMessageFor('{\n  "durationMs": "x",\n  "events": []\n}')).toMatch(
       /^\/bad\.json:2:17: error: .*: durationMs is wrong\n {2}found {5}"x"\n {2}expected {2}a value of type number/,
     );
-    const strange = {
+    const withUnknownNode = {
       durationMs: 40_000,
       events: [{ t: 1, node: 's11', event: '+sdown', message: 'master mymaster r1 6379' }],
     };
-    expect(await complaintAbout(strange)).toMatch(
+    expect(await errorMessageFor(withUnknownNode)).toMatch(
       /^\/bad\.json:1:\d+: error: the scenario has no such node\n {2}found {5}s11\n.*\n {2}try {7}did you mean s1\?/,
     );
     const missing = await compare([join(folder, 'reel.json')]).catch((error: unknown) => error);
     expect((missing as InputError).message).toContain('No such file');
   });
 
-  test('a recording of another length is compared with a warning', async () => {
+  test('warns if a recording and the scenario differ in duration', async () => {
     const { err } = await compare([write('short.json', { ...recordings[0], durationMs: 20_000 })]);
     expect(err).toContain('warning: the recording and the scenario end at different times');
   });
 
-  test('a scenario alone is a usage error', () => {
+  test('a scenario without recordings is a usage error', () => {
     expect(() => readArguments(['compare', scenario])).toThrow(UsageError);
   });
 });

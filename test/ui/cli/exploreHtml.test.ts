@@ -11,32 +11,43 @@ import { studyPage } from '../../../src/ui/report/study/studyPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
-const pages = pathToFileURL(join(folder, 'lab/'));
-mkdirSync(pages);
+const labFolder = pathToFileURL(join(folder, 'lab/'));
+mkdirSync(labFolder);
 for (const name of ['index.html', 'libraries.js', 'typed.js', 'rules.js', 'files.js'])
-  writeFileSync(new URL(name, pages), name);
+  writeFileSync(new URL(name, labFolder), name);
 
-/** In this process. */
-async function explored(words: readonly string[]): Promise<string> {
+/** Runs `explore` in this process and returns its stdout. */
+async function runExplore(args: readonly string[]): Promise<string> {
   const printed: string[] = [];
   const silent = { isTTY: false, write: () => true, once: () => {} };
   const out = { ...silent, write: (text: string) => printed.push(text) > 0 };
-  const request = readArguments(['explore', ...words]) as ExploreRequest;
+  const request = readArguments(['explore', ...args]) as ExploreRequest;
   const worker = pathToFileURL(join(folder, 'none.mjs'));
   const output = { out, err: silent, colour: false };
-  await exploreCommand(request, worker, pages, output, new AbortController().signal);
+  await exploreCommand(request, worker, labFolder, output, new AbortController().signal);
   return printed.join('');
 }
 
-test('1 master, 2 replicas, 3 Sentinels: --html writes the answer that is printed as a page, with the lab for its worst run', async () => {
+test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {
   const [page, faults] = [join(folder, 'report.html'), join(folder, 'faults.yaml')];
-  const none = ['crash', 'reboot', 'lost', 'cut', 'isolated', 'zone', 'loss', 'upgrade', 'disk', 'all'];
-  writeFileSync(faults, none.map((name) => `${name}: 0\n`).join(''));
+  const disabledFaults = [
+    'crash',
+    'reboot',
+    'lost',
+    'cut',
+    'isolated',
+    'zone',
+    'loss',
+    'upgrade',
+    'disk',
+    'all',
+  ];
+  writeFileSync(faults, disabledFaults.map((name) => `${name}: 0\n`).join(''));
   const vary = ['--vary', 'down-after-milliseconds=5s', '--runs', '8', '--workers', '1'];
-  const written = ['--json', '--html', page, '--out', join(folder, 'found')];
-  const printed = await explored(['examples/redis-ha', ...vary, '--faults', faults, ...written]);
+  const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
+  const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
-  const { links, lab } = within(answer, pages);
+  const { links, lab } = within(answer, labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
   expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab));
 });

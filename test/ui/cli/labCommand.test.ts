@@ -11,7 +11,7 @@ import { serveLab } from '../../../src/ui/cli/serveLab.ts';
 import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-function pages(): URL {
+function createLabFolder(): URL {
   const folder = join(temporaryFolder(), 'lab');
   mkdirSync(folder);
   writeFileSync(join(folder, 'index.html'), 'the page');
@@ -19,30 +19,30 @@ function pages(): URL {
   return pathToFileURL(`${folder}/`);
 }
 
-function fetched(address: string, host?: string): Promise<{ status: number | undefined; text: string }> {
+function httpGet(address: string, host?: string): Promise<{ status: number | undefined; text: string }> {
   return new Promise((resolve, reject) => {
     const headers = host === undefined ? {} : { host };
-    get(address, { headers }, (answer) => {
+    get(address, { headers }, (response) => {
       let text = '';
-      answer.on('data', (piece) => {
-        text += String(piece);
+      response.on('data', (chunk) => {
+        text += String(chunk);
       });
-      answer.on('end', () => resolve({ status: answer.statusCode, text }));
+      response.on('end', () => resolve({ status: response.statusCode, text }));
     }).on('error', reject);
   });
 }
 
-type Serving = (output: Output, interrupted: AbortSignal) => Promise<unknown>;
+type Serve = (output: Output, interrupted: AbortSignal) => Promise<unknown>;
 
-/** Gives the address that is printed, and what ends it. */
-async function served(serve: Serving): Promise<{ address: string; end(): Promise<unknown> }> {
+/** Starts a server, and returns the URL that it prints and a function that stops it. */
+async function startServer(serve: Serve): Promise<{ address: string; end(): Promise<unknown> }> {
   const controller = new AbortController();
-  let told = (_text: string) => {};
+  let onPrint = (_text: string) => {};
   const printed = new Promise<string>((resolve) => {
-    told = resolve;
+    onPrint = resolve;
   });
   const write = (text: string) => {
-    told(text);
+    onPrint(text);
     return true;
   };
   const stream = { write, once: () => {} };
@@ -56,25 +56,25 @@ async function served(serve: Serving): Promise<{ address: string; end(): Promise
   return { address, end };
 }
 
-test('lab serves the page and the cluster to this machine alone, until it is interrupted', async () => {
+test('lab serves the page and the deployment to localhost only, until interrupted', async () => {
   const request = { command: 'lab', target: 'examples/redis-ha', seed: 3, at: 5100, port: 0 } as const;
-  const { address, end } = await served((...rest) => labCommand(request, pages(), ...rest));
-  expect(await fetched(address)).toEqual({ status: 200, text: 'the page' });
-  const { text } = await fetched(`${address}start.js`);
+  const { address, end } = await startServer((...rest) => labCommand(request, createLabFolder(), ...rest));
+  expect(await httpGet(address)).toEqual({ status: 200, text: 'the page' });
+  const { text } = await httpGet(`${address}start.js`);
   expect(text).toContain('redis-replica-1');
   expect(text).toContain('\\"at\\":5100');
-  expect((await fetched(`${address}..%2fsecret.js`)).status).toBe(404);
-  expect((await fetched(`${address}start.js`, 'example.org')).status).toBe(404);
+  expect((await httpGet(`${address}..%2fsecret.js`)).status).toBe(404);
+  expect((await httpGet(`${address}start.js`, 'example.org')).status).toBe(404);
   expect(await end()).toBe(0);
 });
 
-test('several runs are the list of the page, in place of the lessons', async () => {
-  const exhibits = ['master-kill', 'partition'].map((name) =>
+test('several runs replace the lessons in the list of the page', async () => {
+  const inputs = ['master-kill', 'partition'].map((name) =>
     ownExhibit(prepare(`examples/scenarios/${name}.yaml`), 1),
   );
-  const { address, end } = await served((...rest) => serveLab(exhibits, 0, pages(), ...rest));
-  expect((await fetched(`${address}lessons.js`)).text).toMatch(/"partition","file":"runs\/2\.js"\}\], "Run"/);
-  expect((await fetched(`${address}runs/2.js`)).text).toContain('partition');
+  const { address, end } = await startServer((...rest) => serveLab(inputs, 0, createLabFolder(), ...rest));
+  expect((await httpGet(`${address}lessons.js`)).text).toMatch(/"partition","file":"runs\/2\.js"\}\], "Run"/);
+  expect((await httpGet(`${address}runs/2.js`)).text).toContain('partition');
   await end();
 });
 
@@ -82,6 +82,6 @@ test.each([
   ['run x.yaml --lab --trace messages', '--lab shows runs that are told of'],
   ['explain x.yaml --lab --json', '--lab is for people'],
   ['lab x.yaml --at soon', 'Expected a moment'],
-])('%s is refused', (line, message) => {
+])('rejects %s', (line, message) => {
   expect(() => readArguments(line.split(' '))).toThrow(message);
 });

@@ -6,88 +6,88 @@ import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { replayCommand, runCommand } from '../../../src/ui/cli/commands/runCommand.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const NO_THREADS = new URL('file:///nowhere');
+const NO_WORKER = new URL('file:///nowhere');
 const folder = temporaryFolder();
 const source = readFileSync('examples/scenarios/master-kill.yaml', 'utf8');
 
-function masterKill(name: string, expectation: string): string {
+function writeMasterKillScenario(name: string, expectation: string): string {
   const path = join(folder, `${name}.yaml`);
   writeFileSync(path, `${source.slice(0, source.indexOf('\nexpect:'))}\nexpect:\n  - ${expectation}\n`);
   return path;
 }
 
-const holds = masterKill('holds', '{ failover: { within: 20s } }');
-const fails = masterKill('fails', '{ failover: { within: 2s } }');
+const passing = writeMasterKillScenario('holds', '{ failover: { within: 20s } }');
+const failing = writeMasterKillScenario('fails', '{ failover: { within: 2s } }');
 
 async function outcomeOf(
-  words: string,
+  commandLine: string,
   signal = new AbortController().signal,
   onOut = (_text: string) => {},
 ) {
-  const said = { out: '', err: '' };
+  const printed = { out: '', err: '' };
   const sink = (key: 'out' | 'err') => ({
     write: (text: string) => {
-      said[key] += text;
+      printed[key] += text;
       if (key === 'out') onOut(text);
       return true;
     },
     once: () => {},
   });
   const output = { out: sink('out'), err: sink('err'), colour: false };
-  const request = readArguments(['run', ...words.split(' ')]) as RunRequest;
-  const status = await runCommand(request, NO_THREADS, NO_THREADS, output, signal);
-  return { ...said, status };
+  const request = readArguments(['run', ...commandLine.split(' ')]) as RunRequest;
+  const status = await runCommand(request, NO_WORKER, NO_WORKER, output, signal);
+  return { ...printed, status };
 }
 
 describe('sentinelsim run, 1 master, 2 replicas, 3 sentinels: the master is killed', () => {
-  it('exits 0 when everything holds and 1 when an expectation does not', async () => {
-    expect((await outcomeOf(holds)).status).toBe(0);
-    const failed = await outcomeOf(`${fails} --seed 5`);
+  it('exits 0 if all expectations pass and 1 if one fails', async () => {
+    expect((await outcomeOf(passing)).status).toBe(0);
+    const failed = await outcomeOf(`${failing} --seed 5`);
     expect(failed.status).toBe(1);
-    expect(failed.out).toContain(`sentinelsim run ${fails} --seed 5`);
+    expect(failed.out).toContain(`sentinelsim run ${failing} --seed 5`);
     expect(failed.out).toMatch(/ s simulated in .* × real time/);
     expect(failed.err).toBe('');
   });
 
-  it('says nothing with --quiet unless something does not hold', async () => {
-    expect((await outcomeOf(`${holds} --quiet`)).out).toBe('');
-    const failed = await outcomeOf(`${fails} --quiet`);
-    expect(failed.out).toBe(`✗ failover within 2s\nsentinelsim run ${fails} --seed 1\n`);
+  it('prints only failures with --quiet', async () => {
+    expect((await outcomeOf(`${passing} --quiet`)).out).toBe('');
+    const failed = await outcomeOf(`${failing} --quiet`);
+    expect(failed.out).toBe(`✗ failover within 2s\nsentinelsim run ${failing} --seed 1\n`);
   });
 
-  it('prints one JSON document and nothing else', async () => {
-    const one = await outcomeOf(`${holds} --json --seed 5`);
+  it('prints exactly one JSON document with --json', async () => {
+    const one = await outcomeOf(`${passing} --json --seed 5`);
     expect(JSON.parse(one.out)).toMatchObject({ schema: 'sentinelsim/run/1', seed: 5 });
-    const many = JSON.parse((await outcomeOf(`${holds} --json --seed 5 --runs 3`)).out);
+    const many = JSON.parse((await outcomeOf(`${passing} --json --seed 5 --runs 3`)).out);
     expect(many.schema).toBe('sentinelsim/runs/1');
     expect(many.runs.map((run: { seed: number }) => run.seed)).toEqual([5, 6, 7]);
   });
 
-  it('summarises many runs and names the seeds that fail', async () => {
-    const { out, status } = await outcomeOf(`${fails} --runs 3`);
+  it('summarises many runs and lists the failing seeds', async () => {
+    const { out, status } = await outcomeOf(`${failing} --runs 3`);
     expect(status).toBe(1);
     expect(out).toContain('3 runs, seeds 1 to 3');
     expect(out).toMatch(/downtime( +\d+\.\d+ s){4}/);
     expect(out).toContain('failover within 2s   in 3 runs of 3: seed 1, 2, 3');
-    expect(out).toContain(`sentinelsim run ${fails} --seed 1`);
+    expect(out).toContain(`sentinelsim run ${failing} --seed 1`);
   });
 
   it('writes one document per line to --out', async () => {
     const out = join(folder, 'runs.jsonl');
-    await outcomeOf(`${holds} --runs 3 --out ${out}`);
+    await outcomeOf(`${passing} --runs 3 --out ${out}`);
     const lines = readFileSync(out, 'utf8').trimEnd().split('\n');
     expect(lines.map((line) => JSON.parse(line).seed)).toEqual([1, 2, 3]);
-    await expect(outcomeOf(`${holds} --out ${join(folder, 'gone', 'x')}`)).rejects.toThrow(
+    await expect(outcomeOf(`${passing} --out ${join(folder, 'gone', 'x')}`)).rejects.toThrow(
       /cannot write --out/,
     );
   });
 
-  it('keeps the finished runs when it is interrupted', async () => {
+  it('keeps the finished runs when interrupted', async () => {
     const controller = new AbortController();
-    let pieces = 0;
-    const { out, err, status } = await outcomeOf(`${holds} --runs 9 --json`, controller.signal, () => {
-      // The head, then a run each.
-      if (++pieces === 3) controller.abort();
+    let writes = 0;
+    const { out, err, status } = await outcomeOf(`${passing} --runs 9 --json`, controller.signal, () => {
+      // The first write is the JSON header; each later one is a run.
+      if (++writes === 3) controller.abort();
     });
     expect(JSON.parse(out).runs).toHaveLength(2);
     expect(err).toBe('interrupted after 2 of 9 runs\n');
@@ -95,7 +95,7 @@ describe('sentinelsim run, 1 master, 2 replicas, 3 sentinels: the master is kill
   });
 });
 
-it('gives replay lines that can be pasted', () => {
+it('replayCommand quotes its arguments for a shell', () => {
   expect(replayCommand({ target: "it's here.yaml" }, 3)).toBe(
     "sentinelsim run 'it'\\''s here.yaml' --seed 3",
   );

@@ -16,7 +16,7 @@ const DEPLOYMENT = 'examples/redis-ha';
 
 beforeEach(() => rmSync(out, { recursive: true, force: true }));
 
-interface Setting {
+interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
   readonly isTTY?: boolean;
@@ -24,22 +24,22 @@ interface Setting {
   readonly onError?: (text: string) => void;
 }
 
-/** Space-separated words, or words. */
-async function outcomeOf(line: string | readonly string[], setting: Setting = {}) {
-  const { environment = {}, signal = new AbortController().signal, isTTY = false, onError } = setting;
-  const words = typeof line === 'string' ? line.split(' ') : line;
-  const said = { out: '', err: '' };
+/** Runs `sentinelsim test` with a space-separated line or a list of arguments. */
+async function outcomeOf(line: string | readonly string[], options: RunOptions = {}) {
+  const { environment = {}, signal = new AbortController().signal, isTTY = false, onError } = options;
+  const args = typeof line === 'string' ? line.split(' ') : line;
+  const printed = { out: '', err: '' };
   const sink = (key: 'out' | 'err') => ({
     isTTY,
     write: (text: string) => {
-      said[key] += text;
+      printed[key] += text;
       if (key === 'err') onError?.(text);
       return true;
     },
     once: () => {},
   });
-  const asked = words.includes('--out') ? words : [...words, '--out', out];
-  const request = readArguments(['test', ...asked]) as TestRequest;
+  const allArgs = args.includes('--out') ? args : [...args, '--out', out];
+  const request = readArguments(['test', ...allArgs]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const status = await testCommand(
@@ -49,13 +49,13 @@ async function outcomeOf(line: string | readonly string[], setting: Setting = {}
     output,
     signal,
   ).finally(vi.unstubAllEnvs);
-  return { ...said, status };
+  return { ...printed, status };
 }
 
-/** As a shell reads it: lines that go on are one. */
-const unfolded = (text: string) => text.replace(/ \\\n +/g, ' ');
+/** Joins lines that end with a backslash, as a shell does. */
+const joinContinuedLines = (text: string) => text.replace(/ \\\n +/g, ' ');
 
-it('1 master, 2 replicas, 3 sentinels: one process and three print and save the same bytes', async () => {
+it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and three workers', async () => {
   const line = `${DEPLOYMENT} --runs 27 --property odown-needs-quorum --property one-writable-master --json`;
   const one = await outcomeOf(`${line} --workers 1`);
   const [file] = readdirSync(out);
@@ -66,14 +66,14 @@ it('1 master, 2 replicas, 3 sentinels: one process and three print and save the 
   expect(JSON.parse(one.out)).toMatchObject({ schema: 'sentinelsim/test/1', seed: 1, runs: 27 });
 });
 
-it('1 master, 2 replicas, 3 sentinels: a counterexample is saved, and its last line breaks the requirement again', async () => {
+it('1 master, 2 replicas, 3 sentinels: saves a counterexample, and the last line of output reproduces it', async () => {
   const junit = join(folder, 'report.xml');
-  const words = [DEPLOYMENT, '--runs', '16', '--faults', 'crash', '--require', 'failover within 1s'];
+  const args = [DEPLOYMENT, '--runs', '16', '--faults', 'crash', '--require', 'failover within 1s'];
   const {
     out: text,
     err,
     status,
-  } = await outcomeOf([...words, '--junit', junit], {
+  } = await outcomeOf([...args, '--junit', junit], {
     environment: { GITHUB_ACTIONS: 'true' },
   });
   expect(status).toBe(1);
@@ -81,45 +81,45 @@ it('1 master, 2 replicas, 3 sentinels: a counterexample is saved, and its last l
     /^::error file=\S+\.yaml,line=1,title=sentinelsim test%3A failover within 1s::observed /m,
   );
   expect(readFileSync(junit, 'utf8')).toContain('<failure message="observed ');
-  const [, file, seed] = /sentinelsim run (\S+) --seed (\d+)\n$/.exec(unfolded(text))!;
+  const [, file, seed] = /sentinelsim run (\S+) --seed (\d+)\n$/.exec(joinContinuedLines(text))!;
   const [expectation] = simulate(prepare(file!), Number(seed)).document.expectations;
   expect(expectation).toMatchObject({ expect: 'failover within 1s', held: false });
   expect(text).toContain(`found       observed ${expectation!.observed}`);
-  // One crash is enough, and it is at a whole second.
+  // The counterexample is shrunk to one crash at a whole second.
   expect(prepare(file!).scenario.timeline.map(({ atUs }) => atUs % 1_000_000)).toEqual([0]);
 });
 
-it('a scenario file: its counterexample keeps the scenario, and test judges it again without faults', async () => {
+it('a counterexample of a scenario file keeps its content, and fails again with --faults none', async () => {
   const scenario = join(folder, 'mine.yaml');
   const from = relative(folder, DEPLOYMENT);
   writeFileSync(
     scenario,
     `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
-  const words = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
-  const { out: text, status } = await outcomeOf(words);
+  const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
+  const { out: text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   const file = join(out, 'counterexample-one-writable-master.yaml');
   expect(readFileSync(file, 'utf8')).toContain('# kept');
   expect(readFileSync(file, 'utf8')).toContain('name: web');
-  const [, seed] = /--faults none --runs 1 --seed (\d+)\n$/.exec(unfolded(text))!;
-  const again = await outcomeOf(
+  const [, seed] = /--faults none --runs 1 --seed (\d+)\n$/.exec(joinContinuedLines(text))!;
+  const rerun = await outcomeOf(
     `${file} --property one-writable-master --faults none --runs 1 --seed ${seed}`,
   );
-  expect(again.status).toBe(1);
-  expect(again.out).toContain('both take writes');
+  expect(rerun.status).toBe(1);
+  expect(rerun.out).toContain('both take writes');
 });
 
-it('a percentile that is too high has a counterexample beyond its limit', async () => {
-  const words = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
-  const { out: text, status } = await outcomeOf(words);
+it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
+  const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
+  const { out: text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   expect(text).toMatch(/p90 \S+ s, limit 2 s · seed \d+/);
-  const [, file, seed] = /sentinelsim run (\S+) --seed (\d+)\n$/.exec(unfolded(text))!;
+  const [, file, seed] = /sentinelsim run (\S+) --seed (\d+)\n$/.exec(joinContinuedLines(text))!;
   expect(simulate(prepare(file!), Number(seed)).document.expectations[0]!.held).toBe(false);
 });
 
-it('a search that is interrupted keeps its finished runs and what they broke, and exits 130', async () => {
+it('an interrupted search keeps its finished runs and counterexamples, and exits 130', async () => {
   const controller = new AbortController();
   const {
     out: text,
@@ -128,18 +128,20 @@ it('a search that is interrupted keeps its finished runs and what they broke, an
   } = await outcomeOf(`${DEPLOYMENT} --runs 4000 --property one-writable-master --workers 2`, {
     signal: controller.signal,
     isTTY: true,
-    onError: (said) => {
-      if (said.includes('1 falsified')) controller.abort();
+    onError: (chunk) => {
+      if (chunk.includes('1 falsified')) controller.abort();
     },
   });
   expect(status).toBe(130);
   expect(err).toMatch(/interrupted after \d+ runs/);
   expect(text).toContain('not shrunk');
-  expect(unfolded(text)).toMatch(/sentinelsim test \S+ --property one-writable-master .* --seed \d+\n$/);
+  expect(joinContinuedLines(text)).toMatch(
+    /sentinelsim test \S+ --property one-writable-master .* --seed \d+\n$/,
+  );
   expect(readdirSync(out)).toEqual(['counterexample-one-writable-master.yaml']);
 });
 
-it('a search that is interrupted before it begins says that no run was made', async () => {
+it('a search interrupted before it starts reports that nothing was run', async () => {
   const {
     out: text,
     err,
@@ -152,7 +154,7 @@ it('a search that is interrupted before it begins says that no run was made', as
   expect(text).toContain('No run was made');
 });
 
-it('the bar is drawn on a terminal only, and never with --quiet', async () => {
+it('the progress bar appears only on a terminal, and never with --quiet', async () => {
   const line = `${DEPLOYMENT} --runs 40 --property epochs-grow --workers 1`;
   expect((await outcomeOf(line, { isTTY: true })).err).toMatch(/█.* of 40 runs, \d+ s left/);
   expect((await outcomeOf(line)).err).not.toContain('runs');
@@ -160,29 +162,29 @@ it('the bar is drawn on a terminal only, and never with --quiet', async () => {
   expect(quiet).toEqual({ out: '', err: '', status: 0 });
 });
 
-it('--quiet says nothing of a deployment that survives, though its worst runs are saved', async () => {
+it('--quiet prints nothing for a passing deployment, but still saves its worst runs', async () => {
   const { out: text, status } = await outcomeOf(`${DEPLOYMENT} --runs 31 --quiet`);
   expect({ text, status }).toEqual({ text: '', status: 0 });
   expect(readdirSync(out)).toContain('worst-comes-back.yaml');
 });
 
-it('--laws ends with the command that goes on with the laws', async () => {
+it('--laws ends with a command that continues the search on the next seeds', async () => {
   const { out: text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
   expect(text).toMatch(/next {7}sentinelsim test examples\/redis-ha --laws --seed 3 --time 60s\n$/);
 });
 
-it('--about says what a law means, without a deployment', async () => {
+it('--about describes a property and needs no deployment', async () => {
   const { out: text, status } = await outcomeOf('--property epochs-grow --about');
   expect(status).toBe(0);
   expect(text).toMatch(/^epochs-grow\n/);
 });
 
-it('a deployment whose last line is the replay has what is wrong with its files before, in one line', async () => {
+it('config warnings are summarized in one line on stderr', async () => {
   const { err } = await outcomeOf(`${DEPLOYMENT} --runs 1 --property epochs-grow`);
   expect(err).toMatch(/^in the files: .*min-replicas-master-only/m);
 });
 
-describe('bad options are refused before anything is run or written', () => {
+describe('invalid input is rejected before anything is run or written', () => {
   it.each([
     ['--property no-lost-writ', /no property no-lost-writ\n[\s\S]*try {7}did you mean no-lost-write\?/],
     ['--faults crsh', /there is no fault crsh\n[\s\S]*try {7}did you mean crash\?/],
@@ -199,19 +201,19 @@ describe('bad options are refused before anything is run or written', () => {
   ])('%s', async (options, message) => {
     const junit = join(folder, 'never.xml');
     const more = options.startsWith('--junit') ? '' : ` --junit ${junit}`;
-    const refused = outcomeOf(`${DEPLOYMENT} ${options}${more}`);
-    await expect(refused).rejects.toThrow(message);
+    const outcome = outcomeOf(`${DEPLOYMENT} ${options}${more}`);
+    await expect(outcome).rejects.toThrow(message);
     expect(existsSync(junit)).toBe(false);
     expect(existsSync(out)).toBe(false);
   });
 
-  it('a requirement, with the place in it', async () => {
+  it('an invalid requirement, with the column of the error', async () => {
     await expect(outcomeOf([DEPLOYMENT, '--require', 'failover within 4'])).rejects.toMatchObject({
       diagnostics: [{ at: { file: '--require "failover within 4"', line: 1, column: 17 } }],
     });
   });
 
-  it('a deployment that Redis would refuse', async () => {
+  it('a deployment that Redis would reject', async () => {
     await expect(outcomeOf('examples/redis-ha-as-written')).rejects.toThrow(/./);
     expect(existsSync(out)).toBe(false);
   });

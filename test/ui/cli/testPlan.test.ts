@@ -7,56 +7,57 @@ import { planOf } from '../../../src/ui/cli/testPlan.ts';
 
 const base = prepare('examples/redis-ha');
 
-function planFor(...words: string[]) {
-  return planOf(readArguments(['test', base.path, ...words]) as TestRequest, base);
+function planFor(...args: string[]) {
+  return planOf(readArguments(['test', base.path, ...args]) as TestRequest, base);
 }
 
-function kindsFor(...words: string[]): readonly string[] {
-  const { space } = planFor(...words);
+function kindsFor(...args: string[]): readonly string[] {
+  const { space } = planFor(...args);
   return space.kind === 'around' ? space.kinds : [];
 }
 
-const lawsFor = (...words: string[]) => planFor(...words).properties.map(({ name }) => name);
+const propertiesFor = (...args: string[]) => planFor(...args).properties.map(({ name }) => name);
 
 describe('the faults of a search', () => {
-  it('are single ones unless the search is for laws, or faults or their number are given', () => {
+  it('are single faults unless --laws, --faults or --max-faults is given', () => {
     expect(planFor().space.kind).toBe('single');
     expect(planFor('--require', 'failover within 10s').space.kind).toBe('single');
-    for (const words of [['--laws'], ['--faults', 'crash'], ['--max-faults', '2']]) {
-      expect(planFor(...words).space.kind).toBe('around');
+    for (const args of [['--laws'], ['--faults', 'crash'], ['--max-faults', '2']]) {
+      expect(planFor(...args).space.kind).toBe('around');
     }
   });
 
-  it('are of every kind for laws, and not those that operators type for a deployment', () => {
+  it('include operator commands for protocol properties, but not for a deployment', () => {
     expect(kindsFor('--laws')).toEqual(FAULT_KINDS);
     const accidents = kindsFor('--max-faults', '2');
     expect(accidents).toEqual(expect.arrayContaining(['kill-master', 'pause', 'isolate', 'clock', 'disk']));
-    for (const typed of kindsFor('--faults', 'operator')) expect(accidents).not.toContain(typed);
+    for (const operatorKind of kindsFor('--faults', 'operator'))
+      expect(accidents).not.toContain(operatorKind);
     expect(accidents).not.toContain('failover');
   });
 
-  it('are those that are named, each once', () => {
+  it('are the kinds given with --faults, without duplicates', () => {
     expect(kindsFor('--faults', 'pause, crash,kill')).toEqual(['pause', 'kill-master', 'kill', 'power-off']);
     expect(kindsFor('--faults', 'none')).toEqual([]);
   });
 
-  it.each(FAULT_KINDS)('can be %s alone', (kind) => {
+  it.each(FAULT_KINDS)('can be limited to %s', (kind) => {
     expect(kindsFor('--faults', kind)).toEqual([kind]);
   });
 });
 
-describe('the laws of a search', () => {
-  it('are none unless they are asked for: then those that a real Sentinel keeps, or the named ones', () => {
-    expect(lawsFor()).toEqual([]);
+describe('the properties of a search', () => {
+  it('are none by default, all that Sentinel satisfies with --laws, and the named ones with --property', () => {
+    expect(propertiesFor()).toEqual([]);
     expect(planFor().questions).toContain('takes-over');
     expect(planFor('--laws').questions).toEqual([]);
-    expect(lawsFor('--laws')).toContain('one-leader-an-epoch');
-    expect(lawsFor('--laws')).not.toContain('no-lost-write');
-    expect(lawsFor('--property', 'no-lost-write')).toEqual(['no-lost-write']);
-    expect(lawsFor('--require', 'no failover')).toEqual([]);
+    expect(propertiesFor('--laws')).toContain('one-leader-an-epoch');
+    expect(propertiesFor('--laws')).not.toContain('no-lost-write');
+    expect(propertiesFor('--property', 'no-lost-write')).toEqual(['no-lost-write']);
+    expect(propertiesFor('--require', 'no failover')).toEqual([]);
   });
 
-  it('and the requirements are each judged once', () => {
+  it('are deduplicated, as are the requirements', () => {
     const twice = ['--require', 'no failover', '--require', 'no failover', '--property', 'epochs-grow'];
     const plan = planFor(...twice, '--property', 'epochs-grow');
     expect(plan.requirements).toHaveLength(1);

@@ -9,34 +9,37 @@ import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const FOLDER = 'test/deployments';
-/** No whole cluster starts where there is an error, or a folder that has to be named. */
-const isWhole = (folder: string) =>
+/** Excludes deployments that are expected to fail or that need a subfolder as the target. */
+const isLoadable = (folder: string) =>
   !/^(error|folder):/m.test(readFileSync(join(folder, 'expected.yaml'), 'utf8'));
 const deployments = readdirSync(FOLDER)
   .map((name) => join(FOLDER, name))
-  .filter(isWhole);
+  .filter(isLoadable);
 
-/** As from a download. */
-function again(run: PreparedRun): PreparedRun {
+/** Exports the run as a scenario file and loads that file again. */
+function exportAndReload(run: PreparedRun): PreparedRun {
   const file = join(temporaryFolder(), 'saved.yaml');
   writeFileSync(file, scenarioText(run, 1));
   return prepare(file);
 }
 
-/** What was left out of the files is not in the saved one: it is no news there. */
-function told(run: PreparedRun): string {
+/**
+ * Serializes the run result without `unmodelled`: an exported scenario omits those settings, so it cannot
+ * report them.
+ */
+function resultJson(run: PreparedRun): string {
   const { unmodelled: _, ...document } = simulate(run, 2).document;
   return JSON.stringify(document);
 }
 
-describe('a scenario that the page saves is the same run on the command line, byte for byte', () => {
+describe('a scenario exported from the lab gives a byte-identical run on the command line', () => {
   test.each(['examples/redis-ha', ...deployments])('%s', (path) => {
     const { prepared } = ownExhibit(prepare(path), 1);
-    expect(told(again(prepared)) === told(prepared)).toBe(true);
+    expect(resultJson(exportAndReload(prepared)) === resultJson(prepared)).toBe(true);
   });
 });
 
-test('what is saved names the nodes with their directives, and what is known of their containers', () => {
+test('an exported scenario lists the nodes with their directives and their containers', () => {
   const text = scenarioText(ownExhibit(prepare('examples/redis-ha'), 1).prepared, 1);
   expect(text).toContain('- replicaof redis-master 6379\n');
   expect(text).toContain('- sentinel down-after-milliseconds mymaster 5000\n');

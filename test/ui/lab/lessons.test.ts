@@ -18,7 +18,7 @@ test('there are at least twelve lessons', () => {
 });
 
 test.each(lessons)(
-  '%s asks one question with one right answer, and what its scenario expects holds',
+  '%s asks one question with one correct answer, and its scenario passes its expectations',
   (name) => {
     const { title, prediction, prepared, seed } = loadLesson(`${FOLDER}/${name}`, prepare);
     expect(title).toMatch(/\?$/);
@@ -29,7 +29,7 @@ test.each(lessons)(
   },
 );
 
-test('a lesson that names an unknown value says where, and which there are', () => {
+test('an unknown parameter in a lesson is reported with its position and the valid names', () => {
   const file = join(temporaryFolder(), 'mine.md');
   writeFileSync(file, '---\nscenario: x.yaml\n---\n# Why?\n\nIt waits {down-aftr}.\n');
   expect(() => loadLesson(file, prepare)).toThrow(
@@ -37,13 +37,13 @@ test('a lesson that names an unknown value says where, and which there are', () 
   );
 });
 
-test('a run is the same after its way through a link', () => {
+test('a run is unchanged after serialization for a share link', () => {
   const prepared = prepare('examples/redis-ha');
-  const there = fromPlainText<typeof prepared>(plainText(prepared));
-  expect(simulate(there, 4).document).toEqual(simulate(prepared, 4).document);
+  const restored = fromPlainText<typeof prepared>(plainText(prepared));
+  expect(simulate(restored, 4).document).toEqual(simulate(prepared, 4).document);
 });
 
-test('a page gets no password, and whoever could log in still can', () => {
+test('withoutSecrets removes passwords and leaves the run unchanged', () => {
   const file = join(temporaryFolder(), 'closed.yaml');
   writeFileSync(
     file,
@@ -59,24 +59,24 @@ timeline: [{ at: 0s, kill: r1 }]
 `,
   );
   const prepared = prepare(file);
-  const open = withoutSecrets(prepared);
+  const redacted = withoutSecrets(prepared);
   expect(plainText(prepared)).toContain('hunter2');
-  expect(plainText(open)).not.toContain('hunter2');
-  expect(simulate(open, 1).document).toEqual(simulate(prepared, 1).document);
+  expect(plainText(redacted)).not.toContain('hunter2');
+  expect(simulate(redacted, 1).document).toEqual(simulate(prepared, 1).document);
 });
 
-test('rules of users keep no password either', () => {
+test('withoutSecrets also removes the passwords in ACL rules', () => {
   const prepared = prepare('test/deployments/users');
-  const open = withoutSecrets(prepared);
+  const redacted = withoutSecrets(prepared);
   expect(plainText(prepared)).toContain('>secret"');
-  expect(plainText(open)).not.toMatch(/[">]secret"/);
-  expect(simulate(open, 1).document).toEqual(simulate(prepared, 1).document);
+  expect(plainText(redacted)).not.toMatch(/[">]secret"/);
+  expect(simulate(redacted, 1).document).toEqual(simulate(prepared, 1).document);
 });
 
-test.each(Object.keys(DIALS) as DialName[])('%s: what is set is what is read', (dial) => {
+test.each(Object.keys(DIALS) as DialName[])('parameter %s reads back the value that was set', (parameter) => {
   const prepared = prepare('examples/scenarios/master-kill.yaml');
-  for (const value of choicesOf(dial, prepared.scenario)) {
-    const { scenario } = changed(prepared, [{ kind: 'value', dial, value }]);
-    expect(DIALS[dial].read(scenario)).toBe(value);
+  for (const value of choicesOf(parameter, prepared.scenario)) {
+    const { scenario } = changed(prepared, [{ kind: 'value', dial: parameter, value }]);
+    expect(DIALS[parameter].read(scenario)).toBe(value);
   }
 });

@@ -16,10 +16,10 @@ import { page as reportPage } from '../../../src/util/html/page.ts';
 import { chromiumPath } from '../../support/chromium.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../../support/temporaryFolder.ts';
 
-/** No test is judged by the clock; this only ends one that hangs. */
-const HANGING_MS = 300_000;
+/** No test depends on wall-clock time; this timeout only ends a hung setup. */
+const SETUP_TIMEOUT_MS = 300_000;
 
-describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () => {
+describe.skipIf(chromiumPath === null)('the lab in Chromium, opened from file://', () => {
   let browser: Browser;
   let address: string;
   let folder: string;
@@ -30,14 +30,14 @@ describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () 
     await buildLab(folder);
     address = pathToFileURL(join(folder, 'index.html')).href;
     browser = await chromium.launch({ executablePath: chromiumPath!, args: ['--no-sandbox'] });
-  }, HANGING_MS);
+  }, SETUP_TIMEOUT_MS);
   afterAll(async () => {
     await browser?.close();
     removeTemporaryFolders();
     expect(errors).toEqual([]);
   });
 
-  /** Steps jump, so that no test waits for a picture to move. */
+  /** Opens the lab with reduced motion, so that steps jump and no test waits for an animation. */
   async function open(hash = '', options: BrowserContextOptions = {}): Promise<Page> {
     const context = await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true, ...options });
     const page = await context.newPage();
@@ -61,7 +61,7 @@ describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () 
     return page;
   }
 
-  async function saved(page: Page, label: string): Promise<string> {
+  async function download(page: Page, label: string): Promise<string> {
     await page.click('#keep');
     const [file] = await Promise.all([
       page.waitForEvent('download'),
@@ -70,7 +70,7 @@ describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () 
     return readFileSync(await file.path(), 'utf8');
   }
 
-  async function choose(page: Page, path: string): Promise<void> {
+  async function chooseFile(page: Page, path: string): Promise<void> {
     await page.click('#keep');
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
@@ -79,7 +79,7 @@ describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () 
     await chooser.setFiles(path);
   }
 
-  const pick = async (page: Page, opener: string, label: string) => {
+  const pickMenuItem = async (page: Page, opener: string, label: string) => {
     await page.click(opener);
     await page.click(`.pop button:has-text("${label}")`);
   };
@@ -87,15 +87,15 @@ describe.skipIf(chromiumPath === null)('the lab in Chromium, from a folder', () 
   const secondsShown = async (page: Page) =>
     Number.parseFloat((await textOf(page, '.time')).replace('−', '-'));
 
-  test('what the first picture needs is below 150 kB, compressed', () => {
+  test('the initial load is below 150 kB gzipped', () => {
     const sizes = ['index.html', 'start.js'].map((name) => gzipSync(readFileSync(join(folder, name))).length);
     expect(sizes[0]! + sizes[1]!).toBeLessThan(150_000);
   });
 
-  test('client libraries and what only people type come when a run needs them, and do the same there', async () => {
-    const typed = join(temporaryFolder(), 'typed.yaml');
+  test('client libraries and operator commands load on demand and behave as on the command line', async () => {
+    const scenarioFile = join(temporaryFolder(), 'typed.yaml');
     writeFileSync(
-      typed,
+      scenarioFile,
       `name: typed
 topology:
   redis: { r1: [], r2: [replicaof r1 6379] }
@@ -109,22 +109,22 @@ timeline:
 `,
     );
     const page = await open();
-    await choose(page, typed);
+    await chooseFile(page, scenarioFile);
     await waitForTitle(page, 'typed');
-    const there = JSON.parse(await saved(page, 'Download what happened'));
-    const { actions, clients } = simulate(prepare(typed), 1).document;
-    expect(there).toMatchObject({ actions, clients });
-    expect(there.actions[1].reply).toEqual(['a', 'b']);
+    const downloaded = JSON.parse(await download(page, 'Download what happened'));
+    const { actions, clients } = simulate(prepare(scenarioFile), 1).document;
+    expect(downloaded).toMatchObject({ actions, clients });
+    expect(downloaded.actions[1].reply).toEqual(['a', 'b']);
   });
 
   test('a run in the page is byte-identical to the same run on the command line', async () => {
     const page = await open();
-    const there = await saved(page, 'Download what happened');
+    const downloaded = await download(page, 'Download what happened');
     const prepared = prepare('examples/redis-ha');
-    expect(there).toBe(`${documentText(simulate(prepared, 1).document, playedText(prepared))}\n`);
+    expect(downloaded).toBe(`${documentText(simulate(prepared, 1).document, playedText(prepared))}\n`);
   });
 
-  test('steps, scrubbing and keys lead through the story, both ways', async () => {
+  test('buttons, scrubbing and keys move through the narration in both directions', async () => {
     const page = await open();
     expect(await secondsShown(page)).toBe(-0.5);
     await page.click('[aria-label="Next event"]');
@@ -144,7 +144,7 @@ timeline:
     expect(await secondsShown(page)).toBeCloseTo(-2, 1);
   });
 
-  test('it plays until it is stopped, at the pace that is set', async () => {
+  test('playback runs at the selected speed until it is paused', async () => {
     const page = await open('', { reducedMotion: 'no-preference' });
     await page.click('.choice button:has-text("10×")');
     await page.click('[aria-label=Play]');
@@ -155,9 +155,9 @@ timeline:
     expect(await secondsShown(page)).toBe(stopped);
   });
 
-  test('a smaller down-after is compared with what was, swapped and undone', async () => {
+  test('a smaller down-after is compared with the original, and can be toggled and undone', async () => {
     const page = await openLesson(1);
-    await pick(page, '[data-dial=down-after]', '1 s');
+    await pickMenuItem(page, '[data-dial=down-after]', '1 s');
     await page.waitForSelector('#undo');
     expect(await textOf(page, '.verdict')).toMatch(/No write for 2\.\d\d s instead of 6\.\d\d s/);
     expect(await textOf(page, '.lanes')).toContain('Originally');
@@ -169,39 +169,39 @@ timeline:
     expect(await textOf(page, '[data-dial=down-after]')).toBe('5 s');
   });
 
-  test('whoever kills the leader at the moment shown gets another past, as a scenario that runs', async () => {
+  test('killing the leader at the current time reruns the simulation and exports as a runnable scenario', async () => {
     const page = await openLesson(1);
     await page.click('.beats button:has-text("is elected")');
-    await pick(page, '[data-node=s1] circle >> nth=1', 'Kill it');
+    await pickMenuItem(page, '[data-node=s1] circle >> nth=1', 'Kill it');
     await page.waitForSelector('#undo');
     expect(await textOf(page, '.lanes')).toContain('s1 killed');
-    const text = await saved(page, 'Download it as a scenario');
-    const there = await saved(page, 'Download what happened');
+    const text = await download(page, 'Download it as a scenario');
+    const downloaded = await download(page, 'Download what happened');
     const file = join(temporaryFolder(), 'changed.yaml');
     writeFileSync(file, text);
     expect(text).toMatch(/\{ at: 5\.?\d+m?s, kill: s1 \}|kill: \[? ?s1/);
     const { events, failovers } = simulate(prepare(file), 1).document;
-    expect(JSON.parse(there)).toMatchObject({ events, failovers });
+    expect(JSON.parse(downloaded)).toMatchObject({ events, failovers });
   });
 
-  test('whoever restarts a replica reads that as two lines of the scenario', async () => {
+  test('restarting a replica adds a kill and a start to the scenario', async () => {
     const page = await openLesson(1);
     await page.keyboard.press('Home');
-    await pick(page, '[data-node=r3] circle >> nth=1', 'Restart it');
+    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Restart it');
     await page.waitForSelector('#undo');
-    await pick(page, '#keep', 'Read it as a scenario');
+    await pickMenuItem(page, '#keep', 'Read it as a scenario');
     await page.waitForSelector('.pop pre');
     expect(await textOf(page, '.pop pre')).toMatch(/kill: r3 \}\n.*start: r3 \}/);
   });
 
-  test('a link holds the run, its changes and the moment', async () => {
+  test('a share link restores the run, its changes and the playback position', async () => {
     const page = await openLesson(1);
-    await pick(page, '[data-dial=quorum]', '3');
+    await pickMenuItem(page, '[data-dial=quorum]', '3');
     await page.waitForSelector('#undo');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
     const shown = await secondsShown(page);
-    await pick(page, '#keep', 'Copy a link to it');
+    await pickMenuItem(page, '#keep', 'Copy a link to it');
     await page.waitForFunction("location.hash.startsWith('#run=')");
     const copy = await open(new URL(page.url()).hash);
     expect(await textOf(copy, 'h1')).toBe(await textOf(page, 'h1'));
@@ -209,8 +209,8 @@ timeline:
     expect(await secondsShown(copy)).toBeCloseTo(shown, 2);
   });
 
-  test('a report that is one file opens its runs in the lab within, and is there again afterwards', async () => {
-    const exhibits = ['master-kill', 'partition'].map((name) =>
+  test('a single-file report opens its runs in the embedded lab, and Back returns to the report', async () => {
+    const inputs = ['master-kill', 'partition'].map((name) =>
       ownExhibit(prepare(`examples/scenarios/${name}.yaml`), 1),
     );
     const files = ['index.html', 'files.js'].map(
@@ -218,7 +218,7 @@ timeline:
     );
     const report = join(temporaryFolder(), 'report.html');
     const link = html`<a href="${runLink(2)}">See it happen</a>`;
-    const lab = labWithin(new Map([...files, ...scriptsOf(exhibits)]));
+    const lab = labWithin(new Map([...files, ...scriptsOf(inputs)]));
     const texts = { about: '', question: 'Which?', answer: [], condition: null, foot: null };
     writeFileSync(report, reportPage({ ...texts, sections: [link], lab }));
     const page = await browser.newPage();
@@ -232,7 +232,7 @@ timeline:
     await page.waitForSelector('text=See it happen');
   });
 
-  test('a lesson takes a guess, then answers with the run', async () => {
+  test('a lesson shows the correct answer after the user chooses one', async () => {
     const page = await openLesson(2);
     await page.click('.guess button:has-text("Yes")');
     expect(await textOf(page, '.guess')).toMatch(
@@ -240,25 +240,25 @@ timeline:
     );
   });
 
-  test('one slow link and a node that never was are changes of the past like others', async () => {
+  test('slowing a link and removing a node can be exported and undone like other changes', async () => {
     const page = await openLesson(1);
     await page.click('[data-node=s3] circle >> nth=1');
     await page.click('.pop button:has-text("Cut or slow one link")');
     await page.click('.pop button:has-text("To r1")');
     await page.click('.pop button:has-text("Slow it down to 2 s")');
     await page.waitForSelector('#undo');
-    expect(await saved(page, 'Download it as a scenario')).toMatch(
+    expect(await download(page, 'Download it as a scenario')).toMatch(
       /network: \{ latency: 2s, between: \[ s3, r1 \] \}/,
     );
-    await pick(page, '[data-node=r3] circle >> nth=1', 'Take it away');
+    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Take it away');
     await page.waitForSelector('[data-node=r3]', { state: 'detached' });
     expect(await textOf(page, '.verdict')).toContain('without r3');
-    expect(await saved(page, 'Download it as a scenario')).not.toContain('r3:');
+    expect(await download(page, 'Download it as a scenario')).not.toContain('r3:');
     await page.keyboard.press('u');
     await page.waitForSelector('[data-node=r3]');
   });
 
-  test('for a room that looks on, everything is larger, and nothing is cut off', async () => {
+  test('full-screen mode enlarges the page without horizontal overflow', async () => {
     const page = await open('', { viewport: { width: 1600, height: 900 } });
     const height = async () => (await page.locator('h1').boundingBox())!.height;
     const before = await height();
@@ -270,17 +270,17 @@ timeline:
     await page.waitForSelector('[data-size=usual] .node');
   });
 
-  test('own files are read in the page, and what is wrong with them is told as on the command line', async () => {
+  test('chosen files are read in the browser, and errors are reported as on the command line', async () => {
     const page = await open();
     const broken = join(temporaryFolder(), 'broken.yaml');
     writeFileSync(broken, 'topology: { redis: { r1: [] }, sentinels: { s1: [] } }\ntimline: []\n');
-    await choose(page, broken);
+    await chooseFile(page, broken);
     await page.waitForSelector('.trouble');
     expect(await textOf(page, '.trouble')).toMatch(/^broken\.yaml:2:1: error: [\s\S]+timeline/);
-    await choose(page, 'examples/surprises/ring-of-replicas.yaml');
+    await chooseFile(page, 'examples/surprises/ring-of-replicas.yaml');
     await waitForTitle(page, 'ring-of-replicas');
     expect(await page.locator('.trouble').count()).toBe(0);
-    await choose(page, 'test/conformance/fixtures/master-kill.json');
+    await chooseFile(page, 'test/conformance/fixtures/master-kill.json');
     await waitForTitle(page, 'master-kill');
     expect(await textOf(page, '.ask')).toContain('Not known are the messages');
     expect(await page.locator('.node, .dial').count()).toBe(0);
@@ -289,7 +289,7 @@ timeline:
     expect(await textOf(page, '.lanes')).toContain('no write for 6.20 s');
   });
 
-  test('a link that was cut off says so, and a dropped file is read', async () => {
+  test('a truncated link shows an error, and a dropped file is loaded', async () => {
     const page = await open('#run=abc');
     await page.waitForSelector('.trouble');
     expect(await textOf(page, '.trouble')).toContain('the link holds no run');
@@ -302,7 +302,7 @@ timeline:
     await waitForTitle(page, 'ring-of-replicas');
   });
 
-  test('the keyboard alone reaches a node, its menu, and comes back', async () => {
+  test('the keyboard can focus a node, open its menu and return to the node', async () => {
     const page = await open();
     const focused = () => page.evaluate<string | null>("document.activeElement.getAttribute('data-node')");
     for (let presses = 0; presses < 40 && (await focused()) === null; presses++)
@@ -317,7 +317,7 @@ timeline:
     expect(await focused()).toBe(node);
   });
 
-  test.each([390, 800, 1920])('%d pixels wide: nothing stands beyond the edge', async (width) => {
+  test.each([390, 800, 1920])('nothing overflows at a width of %d pixels', async (width) => {
     const page = await open('', { viewport: { width, height: 844 } });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
     const right = await page.evaluate(

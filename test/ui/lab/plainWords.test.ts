@@ -17,26 +17,28 @@ test.each([
   ['cut off, silently: r3 and s2 | r2', 'cut off, silently: r3 and s2 from r2'],
   ['killed (SIGKILL): connections are reset', 'killed (SIGKILL)'],
   ['chooses r2', 'chooses r2'],
-])('%s: %s', (what, headline) => {
+])('rewords "%s" as "%s"', (what, headline) => {
   expect(headlineOf(what).text).toBe(headline);
 });
 
-test('no figure of what explain says is lost on the way to the page', () => {
+test('the narration keeps every number and Redis term of the explanation', () => {
   const folder = 'examples/surprises';
   for (const file of readdirSync(folder)) {
     const explanation = explainRun(prepare(join(folder, file)), 1);
-    const said = beatsOf(explanation, Number.NEGATIVE_INFINITY)
+    const narrationText = beatsOf(explanation, Number.NEGATIVE_INFINITY)
       .flatMap(({ sentences }) => sentences)
       .map(({ text, because }) => `${text} ${because}`)
       .join('\n');
-    const steps = explanation.findings.flatMap(({ steps: own }) => own.filter(({ at }) => at !== null));
+    const steps = explanation.findings.flatMap(({ steps: findingSteps }) =>
+      findingSteps.filter(({ at }) => at !== null),
+    );
     for (const { what, because } of steps)
       for (const [figure] of `${what} ${because}`.matchAll(/\d[\d.,]*\d|\b[A-Z]{4,}\b/g))
-        expect(said).toContain(figure);
+        expect(narrationText).toContain(figure);
   }
 });
 
-test('before the first event the page says in sentences who is not well', () => {
+test('unhealthy nodes are described in full sentences', () => {
   expect(unwellAt(filmOf(prepare('examples/scenarios/master-kill.yaml'), 1), -500)).toEqual([]);
   expect(unwellAt(filmOf(prepare('examples/scenarios/master-kill.yaml'), 1), 100)).toEqual([
     'r1 is dead, since 0.0 s',
@@ -46,8 +48,8 @@ test('before the first event the page says in sentences who is not well', () => 
   expect(unwellAt(filmOf(prepare('examples/surprises/quorum-1.yaml'), 1), -1000)).toEqual([
     's2 and s3 are dead',
   ]);
-  const hung = filmOf(prepare('examples/surprises/hung-replica-is-promoted.yaml'), 1);
-  expect(unwellAt(hung, -1000)).toEqual(['r3 hangs']);
+  const paused = filmOf(prepare('examples/surprises/hung-replica-is-promoted.yaml'), 1);
+  expect(unwellAt(paused, -1000)).toEqual(['r3 hangs']);
 });
 
 test.each([
@@ -58,6 +60,6 @@ test.each([
   ['SDOWN: holds r1 for down', 'holds r1 for down (SDOWN)'],
   ['ODOWN: 2 of 3 agree', 'has the quorum (ODOWN): 2 of 3 agree'],
   ['waits for r1', 'waits for r1'],
-])('%s, after a name: %s', (words, said) => {
-  expect(wordsAfterName(words)).toBe(said);
+])('the label "%s" becomes "%s" after a node name', (label, sentence) => {
+  expect(wordsAfterName(label)).toBe(sentence);
 });

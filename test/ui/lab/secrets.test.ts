@@ -16,8 +16,8 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const SECRET = /hunter/;
 
-/** Every way in which a scenario can hold a password. */
-function prepared(): PreparedRun {
+/** Returns a scenario with a password in every place that can hold one. */
+function scenarioWithSecrets(): PreparedRun {
   const file = join(temporaryFolder(), 'secrets.yaml');
   writeFileSync(
     file,
@@ -51,12 +51,12 @@ timeline:
   return prepare(file);
 }
 
-test('no password reaches the page, its link, its files, or a run document that it is shown', () => {
-  const run = prepared();
+test('no password appears in a lab input, an exported scenario or a loaded run result', () => {
+  const run = scenarioWithSecrets();
   expect(plainText(run)).toMatch(SECRET);
-  const exhibit = ownExhibit(run, 1);
-  expect(plainText(exhibit)).not.toMatch(SECRET);
-  expect(scenarioText(exhibit.prepared, 1)).not.toMatch(SECRET);
+  const input = ownExhibit(run, 1);
+  expect(plainText(input)).not.toMatch(SECRET);
+  expect(scenarioText(input.prepared, 1)).not.toMatch(SECRET);
   const text = documentText(simulate(run, 1).document, playedText(run));
   const old = text.replace(/"source":"sentinelsim [^"]+"/, '"source":"sentinelsim 0.0.1"');
   const file = join(temporaryFolder(), 'run.json');
@@ -66,18 +66,18 @@ test('no password reaches the page, its link, its files, or a run document that 
   }
 });
 
-test('whoever could log in still can, and nobody else: the run is the same', () => {
-  const run = prepared();
-  const open = withoutSecrets(run);
+test('redaction preserves every authentication outcome, so the run is unchanged', () => {
+  const run = scenarioWithSecrets();
+  const redacted = withoutSecrets(run);
   const { actions, ...before } = simulate(run, 1).document;
-  const { actions: others, ...after } = simulate(open, 1).document;
+  const { actions: redactedActions, ...after } = simulate(redacted, 1).document;
   expect(after).toEqual(before);
-  expect(others).toHaveLength(actions.length);
-  expect(others.filter(({ reply }) => reply === 'OK')).toHaveLength(
+  expect(redactedActions).toHaveLength(actions.length);
+  expect(redactedActions.filter(({ reply }) => reply === 'OK')).toHaveLength(
     actions.filter(({ reply }) => reply === 'OK').length,
   );
-  expect(plainText(others)).not.toMatch(SECRET);
-  expect(plainText(withoutSecrets(open))).toBe(plainText(open));
+  expect(plainText(redactedActions)).not.toMatch(SECRET);
+  expect(plainText(withoutSecrets(redacted))).toBe(plainText(redacted));
 });
 
 test.each([
@@ -92,14 +92,14 @@ test.each([
   ['Set-Me-Free set pw', 'Set-Me-Free set *'],
   ['cfg get requirepass', 'cfg get requirepass'],
   ['list app:*', 'list app:*'],
-  // A name from a configuration that is not known here.
+  // A command renamed in a configuration that is not available here.
   ['k3y pw', 'k3y *'],
   ['k3y app pw', 'k3y app *'],
-])('%s', (typed, shown) => {
+])('redacts only the passwords in %s', (command, expected) => {
   const names = commandNames([
     ['CONFIG', 'cfg'],
     ['AUTH', 'set-me-free'],
     ['KEYS', 'list'],
   ]);
-  expect(commandWithout(typed.split(' '), () => '*', names).join(' ')).toBe(shown);
+  expect(commandWithout(command.split(' '), () => '*', names).join(' ')).toBe(expected);
 });

@@ -1,4 +1,7 @@
-/** The short labels of the lab's picture are true of the run, whatever the seed: checked against the cluster itself. */
+/**
+ * Checks the node labels of the cluster diagram against the real state of the simulation, for random seeds
+ * and times.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -26,43 +29,43 @@ import { OBSTACLES, WAITS } from '../../analysis/explain/scenarios.ts';
 
 const SURPRISES = 'examples/surprises';
 
-interface Place {
+interface Probe {
   readonly play: Simulation;
   readonly film: Trace;
   readonly node: string;
   readonly t: number;
 }
 
-type Claim = (place: Place, words: readonly string[]) => boolean;
+type LabelCheck = (probe: Probe, captures: readonly string[]) => boolean;
 
-const statusOf = ({ play, node }: Place) => processOf(play.cluster, node).status;
-/** A process that hangs still is what it was. */
+const statusOf = ({ play: simulation, node }: Probe) => processOf(simulation.cluster, node).status;
+/** A paused process keeps its role, so only running ones are checked. */
 const isRole =
-  (role: 'master' | 'replica'): Claim =>
-  (place) =>
-    statusOf(place) !== 'running' ||
-    place.play.look(place.node).some((view) => 'role' in view && view.role === role);
-const follows =
-  (link: 'up' | 'down'): Claim =>
-  ({ play, node }, [master]) =>
-    play
+  (role: 'master' | 'replica'): LabelCheck =>
+  (probe) =>
+    statusOf(probe) !== 'running' ||
+    probe.play.look(probe.node).some((view) => 'role' in view && view.role === role);
+const replicatesFrom =
+  (link: 'up' | 'down'): LabelCheck =>
+  ({ play: simulation, node }, [master]) =>
+    simulation
       .look(node)
       .some((view) => 'role' in view && view.master === master && (view.link === 'up') === (link === 'up'));
-const copies: Claim = (place, words) => {
-  const { cluster } = place.play;
-  const [master, replica] = [words[0]!, place.node].map((name) => processOf(cluster, name));
-  const hears = isOpen(cluster.world.state.network, master!.machine, replica!.machine);
-  return follows('up')(place, words) && master!.status === 'running' && hears;
+const isReceivingStream: LabelCheck = (probe, captures) => {
+  const { cluster } = probe.play;
+  const [master, replica] = [captures[0]!, probe.node].map((name) => processOf(cluster, name));
+  const isReachable = isOpen(cluster.world.state.network, master!.machine, replica!.machine);
+  return replicatesFrom('up')(probe, captures) && master!.status === 'running' && isReachable;
 };
 const isMaster =
-  (isRefusing: boolean): Claim =>
-  (place) =>
-    isRole('master')(place, []) &&
-    (whyWritesRefused(processOf(place.play.cluster, place.node).state as RedisState) !== null) === isRefusing;
-const sees =
-  (flag: string | null): Claim =>
-  ({ play, node }, [host]) =>
-    play
+  (isRefusing: boolean): LabelCheck =>
+  (probe) =>
+    isRole('master')(probe, []) &&
+    (whyWritesRefused(processOf(probe.play.cluster, probe.node).state as RedisState) !== null) === isRefusing;
+const sentinelSees =
+  (flag: string | null): LabelCheck =>
+  ({ play: simulation, node }, [host]) =>
+    simulation
       .look(node)
       .some(
         (view) =>
@@ -70,16 +73,19 @@ const sees =
           (host === undefined || view.master === host) &&
           (flag === null || view.flags.includes(flag)),
       );
-const recordOf = ({ play, node }: Place) => processOf(play.cluster, node).state as WriteRecord;
-const isConnected: Claim = (place, [server]) =>
-  notedIn(place.play.cluster)(recordOf(place).connectedTo, place.node) === server;
-/** What is due takes a while, and less than what counts as a gap. */
-const isWriting: Claim = (place, words) =>
-  isConnected(place, words) && waitOf(place) <= (recordOf(place).writeUs ?? 0) / 1000 + 300;
+const recordOf = ({ play: simulation, node }: Probe) =>
+  processOf(simulation.cluster, node).state as WriteRecord;
+const isConnected: LabelCheck = (probe, [server]) =>
+  notedIn(probe.play.cluster)(recordOf(probe).connectedTo, probe.node) === server;
+/** Allows 300 ms beyond the write interval: a due write takes some time, but less than counts as a gap. */
+const isWriting: LabelCheck = (probe, captures) =>
+  isConnected(probe, captures) && msSinceLastAck(probe) <= (recordOf(probe).writeUs ?? 0) / 1000 + 300;
 
-/** No valid reply of this server has reached the Sentinel for so long; one may have been on its way when it began. */
-const isSilent: Claim = ({ film, node, t }, [host, time]) => {
-  const { names, from, to, kind, sentAt, answeredAfter } = film.messages;
+/**
+ * Checks that no PING reply from the server arrived in the stated period, with margins for replies in flight.
+ */
+const isSilent: LabelCheck = ({ film: trace, node, t }, [host, time]) => {
+  const { names, from, to, kind, sentAt, answeredAfter } = trace.messages;
   const since = t - Number.parseFloat(time!) * 1000;
   const PING = 0;
   return !sentAt.some((sent, row) => {
@@ -89,13 +95,13 @@ const isSilent: Claim = ({ film, node, t }, [host, time]) => {
   });
 };
 
-/** What a label says, and when that is so. Empty ones say nothing. */
-const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
-  [/^dead$/, (place) => statusOf(place) === 'down'],
+/** Each label pattern with the check that proves it. Empty labels are not checked. */
+const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
+  [/^dead$/, (probe) => statusOf(probe) === 'down'],
   [
     /^since (.+)$/,
-    ({ film, node }, [time]) => {
-      const { actions, events } = film.document;
+    ({ film: trace, node }, [time]) => {
+      const { actions, events } = trace.document;
       const ends = [
         ...actions.filter(({ args }) => args.flat().includes(node)),
         ...events.filter((event) => event.node === node),
@@ -103,22 +109,25 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       return ends.some(({ t }) => roughly(t) === time);
     },
   ],
-  [/^starts$/, (place) => statusOf(place) === 'booting'],
-  [/^hangs$/, (place) => statusOf(place) === 'stopped'],
+  [/^starts$/, (probe) => statusOf(probe) === 'booting'],
+  [/^hangs$/, (probe) => statusOf(probe) === 'stopped'],
   [/^replica$/, isRole('replica')],
   [/^master$/, isRole('master')],
-  [/^copies (\S+)$/, copies],
-  [/^waits for (\S+)$/, (place, words) => follows('up')(place, words) && !copies(place, words)],
-  [/^no link to (\S+)$/, follows('down')],
+  [/^copies (\S+)$/, isReceivingStream],
+  [
+    /^waits for (\S+)$/,
+    (probe, captures) => replicatesFrom('up')(probe, captures) && !isReceivingStream(probe, captures),
+  ],
+  [/^no link to (\S+)$/, replicatesFrom('down')],
   [/^(?:takes writes|ready to take writes|its writes get lost)$/, isMaster(false)],
   [/^(?:refuses writes.*|loads its data)$/, isMaster(true)],
-  [/^names (\S+)$/, sees(null)],
-  [/^SDOWN: holds (\S+) for down$/, sees('s_down')],
-  [/^ODOWN: \d+ of \d+ agree$/, sees('o_down')],
+  [/^names (\S+)$/, sentinelSees(null)],
+  [/^SDOWN: holds (\S+) for down$/, sentinelSees('s_down')],
+  [/^ODOWN: \d+ of \d+ agree$/, sentinelSees('o_down')],
   [
     /^voted for (\S+), epoch (\d+)$/,
-    ({ film, node, t }, [candidate, epoch]) =>
-      film.document.events.some(
+    ({ film: trace, node, t }, [candidate, epoch]) =>
+      trace.document.events.some(
         (event) =>
           event.t <= t &&
           event.node === node &&
@@ -127,73 +136,77 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       ),
   ],
   [/^nothing from (\S+) for (.+)$/, isSilent],
-  [/^only errors from (\S+) for .+$/, sees(null)],
+  [/^only errors from (\S+) for .+$/, sentinelSees(null)],
   [
     /^(?:asks for votes|looks for a replica|promotes a replica|waits for its INFO)$/,
-    sees('failover_in_progress'),
+    sentinelSees('failover_in_progress'),
   ],
   [
     /^TILT: only watches$/,
-    ({ film, node, t }) =>
-      film.document.events.some((event) => event.node === node && event.event === '+tilt' && event.t <= t),
+    ({ film: trace, node, t }) =>
+      trace.document.events.some((event) => event.node === node && event.event === '+tilt' && event.t <= t),
   ],
   [/^writes to (\S+)$/, isWriting],
   [/^talks to (\S+)$/, isConnected],
   [
     /^(?:no write gets through|finds no master: every write fails|gets no answer)$/,
-    (place) => waitOf(place) >= (recordOf(place).writeUs ?? 0) / 1000,
+    (probe) => msSinceLastAck(probe) >= (recordOf(probe).writeUs ?? 0) / 1000,
   ],
   [
     /^is refused: (\S+)$/,
-    (place, [kind]) => recordOf(place).refused.some((refusal) => refusal.kind === kind),
+    (probe, [kind]) => recordOf(probe).refused.some((refusal) => refusal.kind === kind),
   ],
 ];
 
-/** Since the last write that was acknowledged, in ms. */
-function waitOf(place: Place): number {
-  return (place.play.cluster.world.nowUs - (recordOf(place).ackedAtUs.at(-1) ?? 0)) / 1000;
+/** Returns the time in ms since the client's last acknowledged write. */
+function msSinceLastAck(probe: Probe): number {
+  return (probe.play.cluster.world.nowUs - (recordOf(probe).ackedAtUs.at(-1) ?? 0)) / 1000;
 }
 
-function sayings({ head, detail }: Sight, node: string): string[] {
+function labelsOf({ head, detail }: Sight, node: string): string[] {
   return [head, detail].filter(
     (text) => text !== '' && text !== node && text !== `${node} leads the failover`,
   );
 }
 
-function isSo(place: Place, text: string): boolean {
-  for (const [pattern, claim] of CLAIMS) {
+function isLabelTrue(probe: Probe, text: string): boolean {
+  for (const [pattern, check] of LABEL_CHECKS) {
     const match = pattern.exec(text);
-    if (match !== null) return claim(place, match.slice(1));
+    if (match !== null) return check(probe, match.slice(1));
   }
   throw new Error(`nobody checks "${text}"`);
 }
 
-function sightsAt(film: Trace, t: number): (readonly [string, Sight])[] {
-  const master = subjectAt(film, t);
+function viewModelsAt(trace: Trace, t: number): (readonly [string, Sight])[] {
+  const master = subjectAt(trace, t);
   return [
-    ...Object.keys(film.servers).map((node) => [node, serverSight(film, node, t)] as const),
-    ...Object.keys(film.sentinels).map((node) => [node, sentinelSight(film, node, master, t)] as const),
-    ...Object.keys(film.clients).map((node) => [node, clientSight(film, node, t)] as const),
+    ...Object.keys(trace.servers).map((node) => [node, serverSight(trace, node, t)] as const),
+    ...Object.keys(trace.sentinels).map((node) => [node, sentinelSight(trace, node, master, t)] as const),
+    ...Object.keys(trace.clients).map((node) => [node, clientSight(trace, node, t)] as const),
   ];
 }
 
-/** What nobody announces is seen a fifth of a second later, or a six-hundredth of a long run. */
-const lateMs = (durationMs: number) => Math.max(200, durationMs / 600) + 1;
+/**
+ * Maximum lag of a trace: a change without an event is sampled after 200 ms, or after 1/600 of a long run.
+ */
+const maxLagMs = (durationMs: number) => Math.max(200, durationMs / 600) + 1;
 
-/** Labels that were not so at any instant from which the film can have them. */
-function untruths({ prepared, seed }: ArbitraryRun, part: number): string[] {
-  const film = filmOf(prepared, seed);
-  const { durationMs } = film.document;
-  const t = part * durationMs;
-  const play = new Simulation(prepared, seed);
-  play.runTo(Math.round((t - lateMs(durationMs)) * 1000));
-  let doubted = sightsAt(film, t).flatMap(([node, sight]) =>
-    sayings(sight, node).map((text) => ({ node, text })),
+/** Returns the labels that were false throughout the sampling window before the chosen time. */
+function falseLabels({ prepared, seed }: ArbitraryRun, fraction: number): string[] {
+  const trace = filmOf(prepared, seed);
+  const { durationMs } = trace.document;
+  const t = fraction * durationMs;
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo(Math.round((t - maxLagMs(durationMs)) * 1000));
+  let unconfirmed = viewModelsAt(trace, t).flatMap(([node, viewModel]) =>
+    labelsOf(viewModel, node).map((text) => ({ node, text })),
   );
   do {
-    doubted = doubted.filter(({ node, text }) => !isSo({ play, film, node, t }, text));
-  } while (doubted.length > 0 && play.nowUs <= t * 1000 && play.step());
-  return doubted.map(({ node, text }) => `${node} at ${t} with seed ${seed}: ${text}`);
+    unconfirmed = unconfirmed.filter(
+      ({ node, text }) => !isLabelTrue({ play: simulation, film: trace, node, t }, text),
+    );
+  } while (unconfirmed.length > 0 && simulation.nowUs <= t * 1000 && simulation.step());
+  return unconfirmed.map(({ node, text }) => `${node} at ${t} with seed ${seed}: ${text}`);
 }
 
 const obstacles = fc
@@ -209,11 +222,11 @@ it.each([
   ['clients that wait', waits],
   ['examples/redis-ha', runOf('examples/redis-ha')],
 ])(
-  '%s, any instant: every label of the picture is so',
+  '%s: every node label is true at any time',
   (_, runs) => {
     fc.assert(
-      fc.property(runs, fc.double({ min: 0, max: 1, noNaN: true }), (run, part) => {
-        expect(untruths(run, part)).toEqual([]);
+      fc.property(runs, fc.double({ min: 0, max: 1, noNaN: true }), (run, fraction) => {
+        expect(falseLabels(run, fraction)).toEqual([]);
       }),
       { numRuns: 20 },
     );
@@ -221,19 +234,19 @@ it.each([
   600_000,
 );
 
-function* films(): Generator<Trace> {
+function* traces(): Generator<Trace> {
   for (const make of [...Object.values(OBSTACLES), ...Object.values(WAITS)]) yield filmOf(make(), 1);
   for (const file of readdirSync(SURPRISES)) yield filmOf(prepare(join(SURPRISES, file)), 1);
 }
 
-it('every label is said of some scenario', () => {
-  const unsaid = new Set(fragmentsOf('src/ui/lab/sights.ts'));
-  for (const film of films()) {
-    if (unsaid.size === 0) break;
-    for (let t = 0; t < film.document.durationMs; t += 250)
-      for (const [, { head, detail, brief }] of sightsAt(film, t))
-        for (const fragment of unsaid)
-          if (`${head} ${detail} ${brief}`.includes(fragment)) unsaid.delete(fragment);
+it('every label appears in at least one scenario', () => {
+  const unused = new Set(fragmentsOf('src/ui/lab/sights.ts'));
+  for (const trace of traces()) {
+    if (unused.size === 0) break;
+    for (let t = 0; t < trace.document.durationMs; t += 250)
+      for (const [, { head, detail, brief }] of viewModelsAt(trace, t))
+        for (const fragment of unused)
+          if (`${head} ${detail} ${brief}`.includes(fragment)) unused.delete(fragment);
   }
-  expect([...unsaid]).toEqual([]);
+  expect([...unused]).toEqual([]);
 }, 600_000);

@@ -11,7 +11,7 @@ function isJson(text: string): boolean {
   }
 }
 
-/** JSON, and the same with a piece taken out or put in. */
+/** Generates valid JSON, and JSON with a few characters removed or inserted. */
 const almostJson = fc
   .tuple(
     fc.jsonValue(),
@@ -20,13 +20,13 @@ const almostJson = fc
     fc.nat(3),
     fc.constantFrom('', ',', '"', '}', '[', '1', ':', '\t'),
   )
-  .map(([value, indent, place, length, inserted]) => {
+  .map(([value, indent, position, length, inserted]) => {
     const text = JSON.stringify(value, null, indent);
-    const at = place % (text.length + 1);
+    const at = position % (text.length + 1);
     return text.slice(0, at) + inserted + text.slice(at + length);
   });
 
-/** Every value of a JSON value, with its path. */
+/** Yields every nested value with its path. */
 function* valuesOf(
   value: unknown,
   path: readonly (string | number)[] = [],
@@ -38,8 +38,8 @@ function* valuesOf(
     yield* valuesOf(each, [...path, isList ? Number(key) : key]);
 }
 
-describe('places in a JSON text', () => {
-  it('a fault is found where JSON.parse fails, and only there', () => {
+describe('offsets in JSON text', () => {
+  it('finds a syntax error exactly when JSON.parse fails', () => {
     fc.assert(
       fc.property(almostJson, (text) => {
         expect(jsonFault(text) === null).toBe(isJson(text));
@@ -60,11 +60,11 @@ describe('places in a JSON text', () => {
     ['{} {}', 3, 'nothing after the value'],
     ['[1, 2', 5, ', or ]'],
     ['', 0, 'a JSON value'],
-  ])('%j: the fault is at %i, expected %s', (text, offset, expected) => {
+  ])('%j: syntax error at offset %i, expected %s', (text, offset, expected) => {
     expect(jsonFault(text)).toEqual({ offset, expected });
   });
 
-  it('the value at every path begins where it is found', () => {
+  it('returns the start offset of the value at every path', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent);
@@ -78,13 +78,13 @@ describe('places in a JSON text', () => {
     );
   });
 
-  it('a path that leads nowhere ends at the value around it', () => {
+  it('returns the closest existing ancestor for a missing path', () => {
     const text = ' {"a": [1, {"b": 2}]}';
     expect(offsetOf(text, 0, ['c'])).toBe(1);
     expect(offsetOf(text, 0, ['a', 1, 'c', 'd'])).toBe(text.indexOf('{"b"'));
   });
 
-  it('members of a list are looked at one by one', () => {
+  it('returns the offset of each array element, from which a lookup can start', () => {
     const text = '{"x": [0], "runs": [{"t": 1}, {"t": [7, 8]}]}';
     const [, second] = memberOffsets(text, ['runs']);
     expect(second).toBe(30);

@@ -6,13 +6,13 @@ import { readFirstSeed, readRuns } from './numbers.ts';
 
 export interface AlertsRequest extends LoadOptions {
   readonly command: 'alerts';
-  /** Rules, a prometheus.yml, and a deployment or a scenario, in any order. */
+  /** Prometheus rule files, an optional prometheus.yml, and one deployment or scenario, in any order. */
   readonly files: readonly string[];
   readonly seed: number;
   readonly runs: number;
   /** Names of faults that need no alert. */
   readonly except?: readonly string[];
-  /** Where the series of the first run go. */
+  /** Output file for the time series of the first run of each fault. */
   readonly metrics?: string;
   readonly json?: true;
   /** False when `--no-color` was given. */

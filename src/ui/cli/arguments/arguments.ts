@@ -1,4 +1,4 @@
-/** The argument specification: what can be typed, checked and turned into a request. */
+/** Parses and validates the command line into a request. Also defines the arguments of `sentinelsim run`. */
 import { Option } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { VERSION } from '../../../util/version.ts';
@@ -25,25 +25,25 @@ import { registerSurvive, type SurviveRequest } from './surviveArguments.ts';
 import { registerTest, type TestRequest } from './testArguments.ts';
 import { registerWorker, type WorkerRequest } from './workerArguments.ts';
 
-/** What was typed, as of every command: options that were not are left out. */
+/** The parsed arguments of `run`. As in all requests, options without a default are absent unless given. */
 export interface RunRequest extends LoadOptions, Asked {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
   readonly runs: number;
   readonly json?: true;
-  /** File for one run document a line. */
+  /** Output file, with one run result (JSON) per line. */
   readonly out?: string;
   readonly quiet?: true;
-  /** Then show the run in the browser. */
+  /** Open the run in the lab afterwards. */
   readonly lab?: true;
-  /** Print these instead of the account. */
+  /** Print every message instead of the run report. */
   readonly trace?: 'messages';
   /** False when `--no-color` was given. */
   readonly color: boolean;
 }
 
-/** Text to print and nothing else to do: help or the version. */
+/** A request to print the help or the version and exit. */
 export interface TextRequest {
   readonly command: 'text';
   readonly text: string;
@@ -74,9 +74,12 @@ Examples:
 
 Exit status: 0 all expectations hold, 1 one does not, 2 bad input, 70 an error of sentinelsim itself.`;
 
-/** Reads the words after the program's name. Throws a UsageError for what cannot be understood. */
-export function readArguments(typed: readonly string[]): Request {
-  const { own: words, given } = scriptArguments(typed);
+/**
+ * Parses the arguments after the program name.
+ * @throws UsageError if they are invalid.
+ */
+export function readArguments(argv: readonly string[]): Request {
+  const { own: args, given } = scriptArguments(argv);
   let request: Request | null = null;
   const { program, parse } = quietProgram('sentinelsim');
   program
@@ -101,8 +104,8 @@ export function readArguments(typed: readonly string[]): Request {
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>) => {
       const { seed, runs, client = [], trace, lab } = options;
-      const fault = labFault(options);
-      if (fault !== null) throw new UsageError(`error: ${fault}`);
+      const conflict = labFault(options);
+      if (conflict !== null) throw new UsageError(`error: ${conflict}`);
       if (lab && trace !== undefined)
         throw new UsageError('error: --lab shows runs that are told of: leave out --trace');
       if (trace !== undefined && (runs > 1 || options.json || options.quiet))
@@ -115,8 +118,8 @@ export function readArguments(typed: readonly string[]): Request {
         throw new UsageError(`error: --seed ${seed} leaves no room for ${runs} consecutive seeds`);
       request = { command: 'run', ...targetIn(target, options, 'sentinelsim run --help') };
     });
-  const accept = (asked: Request) => {
-    request = asked;
+  const accept = (parsed: Request) => {
+    request = parsed;
   };
   registerCheck(program, accept);
   registerCompare(program, accept);
@@ -130,8 +133,8 @@ export function readArguments(typed: readonly string[]): Request {
   registerAlerts(program, accept);
   registerWorker(program, accept);
   registerRehearse(program, given, accept);
-  if (words.length === 0) return { command: 'text', text: program.helpInformation() + EXAMPLES.concat('\n') };
-  const isCommand = program.commands.some((each) => each.name() === words[0]);
-  const text = parse(words, isCommand ? `sentinelsim ${words[0]} --help` : 'sentinelsim --help');
+  if (args.length === 0) return { command: 'text', text: program.helpInformation() + EXAMPLES.concat('\n') };
+  const isCommand = program.commands.some((each) => each.name() === args[0]);
+  const text = parse(args, isCommand ? `sentinelsim ${args[0]} --help` : 'sentinelsim --help');
   return request ?? { command: 'text', text };
 }

@@ -11,14 +11,14 @@ export interface CheckRequest extends LoadOptions {
   readonly command: 'check';
   readonly target: string;
   readonly format: (typeof FORMATS)[number];
-  /** From this severity on the exit status is 1. */
+  /** Lowest severity that makes the exit status 1. */
   readonly failOn: (typeof FAIL_ON)[number];
-  /** Tells notes in full. */
+  /** Print findings of severity `note` in full. */
   readonly notes?: true;
   readonly fix?: true;
   readonly yes?: true;
   readonly watch?: true;
-  /** A folder for the runs behind the figures. */
+  /** Folder in which to save the simulated scenarios behind the findings. */
   readonly save?: string;
   /** False when `--no-color` was given. */
   readonly color: boolean;
@@ -36,7 +36,7 @@ comment on the line or above it: # sentinelsim: allow no-write-fence, it is a ca
 
 Exit status: 0 nothing or only notes; 1 something hurts; 2 bad input; 70 an error of sentinelsim itself.`;
 
-interface Typed extends Partial<Omit<CheckRequest, 'command'>> {
+interface CheckOptions extends Partial<Omit<CheckRequest, 'command'>> {
   readonly json?: true;
 }
 
@@ -56,7 +56,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     )
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, { json, ...options }: Typed) => {
+    .action((target: string | undefined, { json, ...options }: CheckOptions) => {
       const format = json ? 'json' : options.format;
       if (options.fix && format !== 'text')
         throw new UsageError('error: --fix talks to people: leave out --format and --json');

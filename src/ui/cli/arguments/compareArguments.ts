@@ -12,16 +12,16 @@ export interface CompareRequest {
   readonly seed: number;
   readonly runs: number;
   readonly json?: true;
-  /** List what agrees, too. */
+  /** Also list the measures that agree. */
   readonly all?: true;
-  /** Per cent of the measures that have to agree. */
+  /** Minimum percentage of measures that must agree. */
   readonly least: number;
   /** False when `--no-color` was given. */
   readonly color: boolean;
 }
 
 const DEFAULT_RUNS = 200;
-const readPercent = wholeNumber(0, 100);
+const parsePercent = wholeNumber(0, 100);
 
 const EXAMPLES = `
 Examples:
@@ -44,7 +44,7 @@ export function registerCompare(program: Command, accept: (request: CompareReque
     .argument('<files...>', 'recorded runs, and the scenario that they played as the last one')
     .option('--seed <n>', 'seed of the first simulated run', readFirstSeed, 1)
     .option('--runs <n>', 'number of simulated runs, with consecutive seeds', readRuns, DEFAULT_RUNS)
-    .option('--least <percent>', 'measures that have to agree', readPercent, LEAST_SHARE * 100)
+    .option('--least <percent>', 'measures that have to agree', parsePercent, LEAST_SHARE * 100)
     .option('--all', 'list what agrees, too')
     .option('--json', 'print one JSON document and nothing else')
     .option('--no-color', 'plain text (as NO_COLOR does)')

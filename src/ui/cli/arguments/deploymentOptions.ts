@@ -1,4 +1,4 @@
-/** What every command that takes a deployment can be told beside its path. */
+/** Options shared by all commands that take a deployment. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../../domain/deployment/loadOptions.ts';
@@ -6,27 +6,27 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type Application, readApplication } from '../../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
 
-export const collect = (text: string, before: readonly string[] | undefined) => [...(before ?? []), text];
+export const collect = (text: string, previous: readonly string[] | undefined) => [...(previous ?? []), text];
 
-function readChange(text: string, before: readonly Change[] | undefined): readonly Change[] {
+function parseChange(text: string, previous: readonly Change[] | undefined): readonly Change[] {
   const at = text.indexOf('=');
   if (at < 1)
     throw new InvalidArgumentError('Expected a name and a value, such as down-after-milliseconds=2s.');
-  return [...(before ?? []), { name: text.slice(0, at), value: text.slice(at + 1) }];
+  return [...(previous ?? []), { name: text.slice(0, at), value: text.slice(at + 1) }];
 }
 
-function readSetting(text: string, before: readonly Setting[] | undefined): readonly Setting[] {
+function parseSetting(text: string, previous: readonly Setting[] | undefined): readonly Setting[] {
   const at = text.indexOf('=');
   if (at < 1) throw new InvalidArgumentError('Expected a key and a value, such as run.cache=off.');
-  return [...(before ?? []), { key: text.slice(0, at), value: text.slice(at + 1) }];
+  return [...(previous ?? []), { key: text.slice(0, at), value: text.slice(at + 1) }];
 }
 
-const PLACE = /^([^=\s]+)=([^=\s]+)$/;
+const HOST_ASSIGNMENT = /^([^=\s]+)=([^=\s]+)$/;
 
-function readHosts(text: string, before: Hosts = new Map()): Hosts {
-  const hosts = new Map(before);
+function parseHosts(text: string, previous: Hosts = new Map()): Hosts {
+  const hosts = new Map(previous);
   for (const pair of text.split(',')) {
-    const [, name, host] = PLACE.exec(pair) ?? [];
+    const [, name, host] = HOST_ASSIGNMENT.exec(pair) ?? [];
     if (name === undefined || host === undefined)
       throw new InvalidArgumentError('Expected a=10.0.0.1,b=10.0.0.2, where a.conf and b.conf are files.');
     hosts.set(name, host);
@@ -37,16 +37,16 @@ function readHosts(text: string, before: Hosts = new Map()): Hosts {
 export function addDeploymentOptions(command: Command): Command {
   return command
     .option('-f, --file <file>', 'a further compose file, over the first (repeatable)', collect)
-    .option('--set <key=value>', 'a value of x-sentinelsim, such as run.cache=off (repeatable)', readSetting)
-    .option('--hosts <list>', 'where configuration files run: a=10.0.0.1,b=10.0.0.2', readHosts)
+    .option('--set <key=value>', 'a value of x-sentinelsim, such as run.cache=off (repeatable)', parseSetting)
+    .option('--hosts <list>', 'where configuration files run: a=10.0.0.1,b=10.0.0.2', parseHosts)
     .option(
       '--change <name=value>',
       'as if the files said so: down-after-milliseconds=2s (repeatable)',
-      readChange,
+      parseChange,
     );
 }
 
-/** What the user's applications write through, of a command that can ask for several. */
+/** The client libraries given with `--client`. */
 export interface Asked {
   readonly client?: readonly string[];
 }
@@ -59,12 +59,16 @@ export function addClientOption(command: Command): Command {
   );
 }
 
-/** The options that say the same. */
+/** Converts the client libraries back to `--client` arguments. */
 export function clientWords({ client = [] }: Asked): readonly string[] {
   return client.flatMap((each) => ['--client', each]);
 }
 
-/** @throws InputError for what is no library, UsageError where the clients are known already. */
+/**
+ * Parses the `--client` values.
+ * @throws InputError for an unknown library.
+ * @throws UsageError if the target is a scenario, which defines its own clients.
+ */
 export function askedApplications({ client = [] }: Asked, { isDeployment }: PreparedRun): Application[] {
   if (client.length > 0 && !isDeployment)
     throw new UsageError(
@@ -73,17 +77,20 @@ export function askedApplications({ client = [] }: Asked, { isDeployment }: Prep
   return [...new Set(client)].map(readApplication);
 }
 
-/** Who asks for the lab wants to look at one run; null: nothing speaks against it. */
+/** Returns an error message if `--lab` is combined with `--json` or `--quiet`, otherwise null. */
 export function labFault(options: {
   readonly lab?: true;
   readonly json?: true;
   readonly quiet?: true;
 }): string | null {
-  const isForPrograms = options.json === true || options.quiet === true;
-  return options.lab && isForPrograms ? '--lab is for people: leave out --json and --quiet' : null;
+  const isScripted = options.json === true || options.quiet === true;
+  return options.lab && isScripted ? '--lab is for people: leave out --json and --quiet' : null;
 }
 
-/** As after `docker compose -f a -f b`, the first file may stand in place of the target. */
+/**
+ * Adds the target to the options. Without a target argument the first `-f` file is used, as in `docker
+ * compose -f a -f b`.
+ */
 export function targetIn<Options extends LoadOptions>(
   target: string | undefined,
   options: Options,

@@ -7,13 +7,13 @@ import { readFirstSeed } from './numbers.ts';
 
 export interface ExplainRequest extends LoadOptions {
   readonly command: 'explain';
-  /** A run document, a scenario or a deployment; left out when the glossary is asked for. */
+  /** A run result, a scenario or a deployment. Absent with `--glossary`. */
   readonly target?: string;
   readonly seed?: number;
   readonly json?: true;
-  /** Then show the run in the browser. */
+  /** Open the run in the lab afterwards. */
   readonly lab?: true;
-  /** A word to look for in the glossary; true: all of it. */
+  /** A word to look up in the glossary, or true for the whole glossary. */
   readonly glossary?: string | true;
   /** False when `--no-color` was given. */
   readonly color: boolean;
@@ -40,13 +40,13 @@ export function registerExplain(program: Command, accept: (request: ExplainReque
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<ExplainRequest, 'command' | 'target'>) => {
-      const fault = faultIn(target, options.glossary) ?? labFault(options);
-      if (fault !== null) throw new UsageError(`error: ${fault}\nSee sentinelsim explain --help.`);
+      const conflict = targetError(target, options.glossary) ?? labFault(options);
+      if (conflict !== null) throw new UsageError(`error: ${conflict}\nSee sentinelsim explain --help.`);
       accept({ command: 'explain', ...(target === undefined ? {} : { target }), ...options });
     });
 }
 
-function faultIn(target: string | undefined, glossary: string | true | undefined): string | null {
+function targetError(target: string | undefined, glossary: string | true | undefined): string | null {
   if (target === undefined && glossary === undefined)
     return 'nothing to explain: name a run document, a scenario or a deployment';
   return target === undefined || glossary === undefined

@@ -21,42 +21,42 @@ export interface ExploreRequest extends LoadOptions, Asked {
   readonly targets: readonly string[];
   readonly vary: readonly string[];
   readonly require: readonly string[];
-  /** A preset, or a file. */
+  /** Fault rates: the name of a preset, or a file. */
   readonly faults?: string;
-  /** At most so many of each variant. */
+  /** Maximum number of runs per variant. */
   readonly runs: number;
-  /** In ms. */
+  /** Time limit in ms. */
   readonly for?: number;
   readonly seed: number;
   readonly workers?: number;
-  /** Others play, wherever they are. */
+  /** Address of a job queue whose remote workers run the study. */
   readonly on?: QueueAddress;
   readonly shard?: Part;
-  /** Files with parts. */
+  /** Result files of shards to merge. */
   readonly from?: readonly string[];
   readonly json?: true;
   readonly csv?: true;
   readonly md?: true;
-  /** Where the page goes. */
+  /** Output file for the HTML report. */
   readonly html?: string;
   readonly lab?: true;
-  /** Address of a lab's page, for links in the report. */
+  /** URL of a hosted lab page that the report links to. */
   readonly labSite?: string;
-  /** The folder for results and the worst runs. */
+  /** Output folder for the results and the worst runs. */
   readonly out: string;
   readonly quiet?: true;
   readonly color: boolean;
 }
 
-const MOST_WORKERS = 256;
-export const readWorkers = wholeNumber(1, MOST_WORKERS);
+const MAX_WORKERS = 256;
+export const readWorkers = wholeNumber(1, MAX_WORKERS);
 export const DEFAULT_RUNS = 1000;
 
-const MOST_PARTS = 10_000;
+const MAX_SHARDS = 10_000;
 
-function readPart(text: string): Part {
+function parseShard(text: string): Part {
   const [part = 0, of = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : [];
-  if (part < 1 || of < part || of > MOST_PARTS)
+  if (part < 1 || of < part || of > MAX_SHARDS)
     throw new InvalidArgumentError('Expected 1/8 to 8/8 for eight parts.');
   return { part, of };
 }
@@ -68,8 +68,11 @@ export function readQueue(text: string): QueueAddress {
   return address;
 }
 
-/** What follows `#` in a link goes to no server. */
-function readSite(text: string): string {
+/**
+ * Validates the lab URL and strips its fragment. Links put the run in the fragment, which is never sent to a
+ * server.
+ */
+function parseLabUrl(text: string): string {
   if (!/^(https?|file):/.test(text) || !URL.canParse(text))
     throw new InvalidArgumentError('Expected an address, such as https://example.org/lab/index.html.');
   return text.replace(/#.*$/, '');
@@ -125,7 +128,7 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option('--on <address>', 'have the workers at this Redis play it: redis://host', readQueue)
     .addOption(
       new Option('--shard <part>', 'play part 2/8 of all runs, to be put together by --from')
-        .argParser(readPart)
+        .argParser(parseShard)
         .conflicts(['from', 'for']),
     )
     .addOption(
@@ -139,18 +142,18 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option(
       '--lab-site <url>',
       'have links of the report lead to this lab (npm run build:lab), not to the one within',
-      readSite,
+      parseLabUrl,
     )
     .option('--out <folder>', 'folder for results and the runs to look at', 'found')
     .option('--quiet', 'print only the answer, without notes')
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
-    .action((typed: readonly string[], options: Partial<ExploreRequest>) => {
+    .action((positionals: readonly string[], options: Partial<ExploreRequest>) => {
       const { vary = [], require = [] } = options;
-      const fault = labFault(options);
-      if (fault !== null) throw new UsageError(`error: ${fault}`);
-      const { target, ...named } = targetIn(typed[0], options, 'sentinelsim explore --help');
-      const targets = [target, ...typed.slice(1)];
-      accept({ ...named, command: 'explore', targets, vary, require } as ExploreRequest);
+      const conflict = labFault(options);
+      if (conflict !== null) throw new UsageError(`error: ${conflict}`);
+      const { target, ...otherOptions } = targetIn(positionals[0], options, 'sentinelsim explore --help');
+      const targets = [target, ...positionals.slice(1)];
+      accept({ ...otherOptions, command: 'explore', targets, vary, require } as ExploreRequest);
     });
 }

@@ -5,19 +5,19 @@ import { type Instant, parseInstant, parseZone } from '../../../util/text/calend
 import { explainDuration, parseDuration } from '../../../util/text/durations.ts';
 import { wholeNumber } from './numbers.ts';
 
-/** An instant, or milliseconds after time zero. */
+/** Value of `--from` or `--to`: an absolute time, or milliseconds after time zero. */
 export type EdgeOption = { readonly instant: Instant } | { readonly afterZeroMs: number };
 
 export interface ImportRequest {
   readonly command: 'import';
   readonly logs: readonly string[];
-  /** Address, host, id, log file or container → node name. */
+  /** Node names by address, host, Sentinel id, log file or container. */
   readonly name?: ReadonlyMap<string, string>;
-  /** A file with more of them. */
+  /** A YAML file with more node names. */
   readonly names?: string;
-  /** Log file, container or node → milliseconds to add to its times. */
+  /** Milliseconds to add to the timestamps of a log, by log file, container or node. */
   readonly offset?: ReadonlyMap<string, number>;
-  /** Minutes east of Greenwich. */
+  /** Time zone of the logs, in minutes east of UTC. */
   readonly zone?: number;
   readonly zero?: Instant;
   readonly from?: EdgeOption;
@@ -28,7 +28,7 @@ export interface ImportRequest {
   readonly verbose?: true;
 }
 
-const MOST_ATTEMPTS = 999_999;
+const MAX_FAILOVER_NUMBER = 999_999;
 
 const EXAMPLES = `
 Examples:
@@ -45,22 +45,30 @@ export function registerImport(program: Command, accept: (request: ImportRequest
     .command('import')
     .description('turn logs of real Sentinels and servers into a run document')
     .argument('<logs...>', 'logs of Sentinels, and of Redis servers too if you have them')
-    .option('--name <key=node>', 'name an address, host, Sentinel id, log or container; repeatable', readName)
+    .option(
+      '--name <key=node>',
+      'name an address, host, Sentinel id, log or container; repeatable',
+      parseNameOption,
+    )
     .option('--names <file>', 'a YAML file of such names: "10.0.0.2:6379: redis-1"')
-    .option('--zero <time>', 'time zero, as in the logs or as ISO 8601', readInstant)
-    .option('--zone <zone>', 'zone of the logs: Z or +02:00', readZone)
+    .option('--zero <time>', 'time zero, as in the logs or as ISO 8601', parseInstantOption)
+    .option('--zone <zone>', 'zone of the logs: Z or +02:00', parseZoneOption)
     .option(
       '--offset <log=time>',
       'add this to the times of a log, as in s2.log=-120ms; repeatable',
-      readOffset,
+      parseOffsetOption,
     )
     .option(
       '--from <time>',
       'leave out what is earlier; a time, or a span from time zero like -10s',
-      readEdge,
+      parseTimeBound,
     )
-    .option('--to <time>', 'leave out what is later', readEdge)
-    .option('--failover <n>', 'only the n-th attempt, and what led to it', wholeNumber(1, MOST_ATTEMPTS))
+    .option('--to <time>', 'leave out what is later', parseTimeBound)
+    .option(
+      '--failover <n>',
+      'only the n-th attempt, and what led to it',
+      wholeNumber(1, MAX_FAILOVER_NUMBER),
+    )
     .option('--json', 'print the run document and nothing else')
     .option('--out <file>', 'write the run document to this file')
     .option('--verbose', 'list the lines that were not recognised')
@@ -71,33 +79,39 @@ export function registerImport(program: Command, accept: (request: ImportRequest
     );
 }
 
-/** The text before the last `=` and the text after it. */
-function split(text: string, example: string): readonly [string, string] {
+/** Splits `key=value` at the last `=`. */
+function splitAssignment(text: string, example: string): readonly [string, string] {
   const at = text.lastIndexOf('=');
   if (at <= 0 || at === text.length - 1) throw new InvalidArgumentError(`Expected ${example}.`);
   return [text.slice(0, at), text.slice(at + 1)];
 }
 
-function readName(text: string, before: ReadonlyMap<string, string> = new Map()): Map<string, string> {
-  const [key, name] = split(text, 'an address and a name, like 10.0.0.2:6379=redis-1');
+function parseNameOption(
+  text: string,
+  previous: ReadonlyMap<string, string> = new Map(),
+): Map<string, string> {
+  const [key, name] = splitAssignment(text, 'an address and a name, like 10.0.0.2:6379=redis-1');
   if (!isNodeName(name)) {
     throw new InvalidArgumentError(`${name} is no name: letters, digits, . _ and - may stand in it.`);
   }
-  return new Map([...before, [key, name]]);
+  return new Map([...previous, [key, name]]);
 }
 
-function readOffset(text: string, before: ReadonlyMap<string, number> = new Map()): Map<string, number> {
-  const [key, value] = split(text, 'a log and a time, like s2.log=-120ms');
-  return new Map([...before, [key, readSpanMs(value)]]);
+function parseOffsetOption(
+  text: string,
+  previous: ReadonlyMap<string, number> = new Map(),
+): Map<string, number> {
+  const [key, value] = splitAssignment(text, 'a log and a time, like s2.log=-120ms');
+  return new Map([...previous, [key, parseSignedMs(value)]]);
 }
 
-function readSpanMs(text: string): number {
+function parseSignedMs(text: string): number {
   const us = parseDuration(text.replace(/^\+/, ''));
   if (us === null) throw new InvalidArgumentError(`${explainDuration(text, true)}.`);
   return Math.round(us / 1000);
 }
 
-function readInstant(text: string): Instant {
+function parseInstantOption(text: string): Instant {
   const instant = parseInstant(text);
   if (instant !== null) return instant;
   throw new InvalidArgumentError(
@@ -105,12 +119,12 @@ function readInstant(text: string): Instant {
   );
 }
 
-function readEdge(text: string): EdgeOption {
-  if (/^[+-]?[\d.]+[a-z]+$/.test(text)) return { afterZeroMs: readSpanMs(text) };
-  return { instant: readInstant(text) };
+function parseTimeBound(text: string): EdgeOption {
+  if (/^[+-]?[\d.]+[a-z]+$/.test(text)) return { afterZeroMs: parseSignedMs(text) };
+  return { instant: parseInstantOption(text) };
 }
 
-function readZone(text: string): number {
+function parseZoneOption(text: string): number {
   const zone = parseZone(text);
   if (zone === null) throw new InvalidArgumentError('Expected Z or hours and minutes, like +02:00.');
   return zone;

@@ -7,15 +7,18 @@ import { GREATEST_SEED, wholeNumber } from './numbers.ts';
 
 export interface LabRequest extends LoadOptions {
   readonly command: 'lab';
-  /** A scenario, a deployment, a lesson or a run document; left out for the example and its lessons. */
+  /**
+   * A scenario, a deployment, a lesson or a run result. If absent, the lab opens the built-in example and the
+   * lessons.
+   */
   readonly target?: string;
   readonly seed?: number;
-  /** Where the reader is put, in ms after time zero. */
+  /** Initial playback position, in ms after time zero. */
   readonly at?: number;
   readonly port: number;
 }
 
-const GREATEST_PORT = 65_535;
+const MAX_PORT = 65_535;
 
 const EXAMPLES = `
 Examples:
@@ -28,7 +31,7 @@ Examples:
 
 The page is served to this machine alone, and holds no passwords. Ctrl-C ends it.`;
 
-function readMoment(text: string): number {
+function parseAtOption(text: string): number {
   const ms = momentMs(text);
   if (ms === null) throw new InvalidArgumentError('Expected a moment, such as -0.5s or 5.1s.');
   return ms;
@@ -43,8 +46,8 @@ export function registerLab(program: Command, accept: (request: LabRequest) => v
       'seed of the run; in a file of several runs, which of them',
       wholeNumber(0, GREATEST_SEED),
     )
-    .option('--at <time>', 'where to begin, such as 5.1s (default: just before the failover)', readMoment)
-    .option('--port <n>', 'port on this machine; 0: any that is free', wholeNumber(0, GREATEST_PORT), 0)
+    .option('--at <time>', 'where to begin, such as 5.1s (default: just before the failover)', parseAtOption)
+    .option('--port <n>', 'port on this machine; 0: any that is free', wholeNumber(0, MAX_PORT), 0)
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<LabRequest, 'command' | 'target'>) => {
       accept({ command: 'lab', ...(target === undefined ? {} : { target }), ...options });

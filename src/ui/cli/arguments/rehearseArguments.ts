@@ -6,16 +6,16 @@ import { readFirstSeed } from './numbers.ts';
 
 export interface RehearseRequest extends LoadOptions {
   readonly command: 'rehearse';
-  /** The document. */
+  /** The runbook (Markdown) or shell script to rehearse. */
   readonly target: string;
-  /** What a script is called with: the words behind `--`. */
+  /** Arguments for the script: everything after `--`. */
   readonly given: readonly string[];
-  /** Left out: that of the document's folder. */
+  /** Defaults to the deployment in the target's folder. */
   readonly deployment?: string;
   readonly seed: number;
   readonly json?: true;
   readonly md?: true;
-  /** Where the page goes. */
+  /** Output file for the HTML report. */
   readonly html?: string;
   readonly quiet?: true;
   readonly color: boolean;
@@ -34,13 +34,16 @@ Examples:
 
 Exit status: 0 every step does what the document says, 1 one does not, 2 bad input.`;
 
-/** Words behind `--` belong to the script. */
-export function scriptArguments(words: readonly string[]): {
+/**
+ * Splits the arguments of `rehearse` at `--` into those for sentinelsim (`own`) and those for the script
+ * (`given`).
+ */
+export function scriptArguments(args: readonly string[]): {
   readonly own: readonly string[];
   readonly given: readonly string[];
 } {
-  const at = words[0] === 'rehearse' ? words.indexOf('--') : -1;
-  return at < 0 ? { own: words, given: [] } : { own: words.slice(0, at), given: words.slice(at + 1) };
+  const at = args[0] === 'rehearse' ? args.indexOf('--') : -1;
+  return at < 0 ? { own: args, given: [] } : { own: args.slice(0, at), given: args.slice(at + 1) };
 }
 
 export function registerRehearse(

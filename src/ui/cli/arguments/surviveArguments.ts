@@ -7,18 +7,18 @@ import { readFirstSeed, readRuns } from './numbers.ts';
 export interface SurviveRequest extends LoadOptions {
   readonly command: 'survive';
   readonly target: string;
-  /** Of each loss. */
+  /** Number of runs per failure. */
   readonly runs: number;
-  /** Of the first run of each loss. */
+  /** Seed of the first run of each failure. */
   readonly seed: number;
   readonly json?: true;
-  /** Where the page for people goes. */
+  /** Output file for the HTML report. */
   readonly html?: string;
   /** False when `--no-color` was given. */
   readonly color: boolean;
 }
 
-const USUAL_RUNS = 20;
+const DEFAULT_RUNS = 20;
 
 const EXAMPLES = `
 Every process, every machine, the link between any two machines and every data centre is lost, alone and
@@ -40,7 +40,7 @@ export function registerSurvive(program: Command, accept: (request: SurviveReque
   addDeploymentOptions(program.command('survive'))
     .description('what can this deployment lose? every loss of one and of two, in one table')
     .argument('[target]', 'a deployment or a scenario file')
-    .option('--runs <n>', 'runs of each loss, with consecutive seeds', readRuns, USUAL_RUNS)
+    .option('--runs <n>', 'runs of each loss, with consecutive seeds', readRuns, DEFAULT_RUNS)
     .option('--seed <n>', 'seed of the first run of each loss', readFirstSeed, 1)
     .option('--json', 'print one JSON document and nothing else')
     .option('--html <file>', 'write a page as well: the cluster as a map, and the table')

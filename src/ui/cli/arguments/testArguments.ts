@@ -16,37 +16,37 @@ import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
 export interface TestRequest extends LoadOptions, Asked {
   readonly command: 'test';
   readonly target: string;
-  /** Only say what the laws that are named mean. */
+  /** Only describe the properties named by `--property`; run nothing. */
   readonly about?: true;
-  /** All laws that a real Sentinel holds. */
+  /** Check all protocol properties that real Sentinel satisfies. */
   readonly laws?: true;
-  /** Names of laws. */
+  /** Names of the protocol properties to check. */
   readonly property: readonly string[];
-  /** Limits of the user. */
+  /** The user's requirements, such as `downtime within 15s`. */
   readonly require: readonly string[];
-  /** As typed; left out: all kinds. */
+  /** Comma-separated fault kinds, not yet parsed. If absent, the default kinds are used. */
   readonly faults?: string;
-  /** At most so many begin in a run. */
+  /** Maximum number of faults injected in one run. */
   readonly maxFaults?: number;
   readonly runs?: number;
-  /** No new run begins after so many ms. */
+  /** Time limit in ms, after which no new run starts. */
   readonly time?: number;
   readonly seed: number;
-  /** Threads; left out: one a core. */
+  /** Number of worker processes. Defaults to one per core. */
   readonly workers?: number;
   readonly json?: true;
-  /** Then show the runs that were found in the browser. */
+  /** Open the counterexamples and worst runs in the lab afterwards. */
   readonly lab?: true;
   readonly junit?: string;
-  /** The folder for counterexamples. */
+  /** Output folder for counterexamples. */
   readonly out: string;
   readonly quiet?: true;
   /** False when `--no-color` was given. */
   readonly color: boolean;
 }
 
-const MOST_WORKERS = 256;
-const MOST_FAULTS = 50;
+const MAX_WORKERS = 256;
+const MAX_FAULTS = 50;
 export const USUAL_FAULTS = 5;
 
 const EXAMPLES = `
@@ -73,7 +73,7 @@ Examples:
 Exit status: 0 it survives, within all limits; 1 it does not; 2 bad input; 70 an error of sentinelsim
 itself; 130 interrupted.`;
 
-/** A duration above zero, in milliseconds. */
+/** Parses a positive duration into milliseconds. */
 export function readTime(text: string): number {
   const us = parseDuration(text);
   if (us === null || us <= 0) {
@@ -88,7 +88,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .argument('[target]', 'a deployment or a scenario file')
     .option('--require <text>', 'a limit of yours, such as "downtime within 15s" (repeatable)', collect)
     .option('--faults <kinds>', 'random ones: crash, pause, partition, ... joined by commas; or none')
-    .option('--max-faults <n>', 'up to so many random faults in a run', wholeNumber(1, MOST_FAULTS))
+    .option('--max-faults <n>', 'up to so many random faults in a run', wholeNumber(1, MAX_FAULTS))
     .option(
       '--runs <n>',
       'number of runs, with consecutive seeds (default: 200, or what --time allows)',
@@ -99,7 +99,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .option(
       '--workers <n>',
       'processes (default: one a core); they change nothing in the result',
-      wholeNumber(1, MOST_WORKERS),
+      wholeNumber(1, MAX_WORKERS),
     )
     .option('--laws', 'test the laws of Sentinel itself, that is, this simulator')
     .option('--property <name>', 'only this law, even one that Sentinel does not hold (repeatable)', collect)
@@ -113,10 +113,12 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Partial<TestRequest>) => {
       const { about, property = [], require = [] } = options;
-      const fault = labFault(options);
-      if (fault !== null) throw new UsageError(`error: ${fault}`);
+      const conflict = labFault(options);
+      if (conflict !== null) throw new UsageError(`error: ${conflict}`);
       if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
-      const named = about ? { ...options, target: '' } : targetIn(target, options, 'sentinelsim test --help');
-      accept({ ...named, command: 'test', property, require } as TestRequest);
+      const targetOptions = about
+        ? { ...options, target: '' }
+        : targetIn(target, options, 'sentinelsim test --help');
+      accept({ ...targetOptions, command: 'test', property, require } as TestRequest);
     });
 }

@@ -1,4 +1,6 @@
-/** The stage of `sentinelsim alerts`: plays a scenario, or every fault of a deployment, and tells which alerts fire. */
+/**
+ * `sentinelsim alerts`: simulates a scenario, or each fault of a deployment, and reports which alerts fire.
+ */
 import { closeSync, writeSync } from 'node:fs';
 import { metricsText } from '../../../analysis/alerts/exposition.ts';
 import { faultPlays } from '../../../analysis/alerts/faultPlays.ts';
@@ -25,13 +27,13 @@ import { type Output, printComplaint, printDiagnostics, printText } from '../pri
 import { UsageError } from '../usageError.ts';
 import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
 
-/** Nobody mends a fault for so long; rules that wait longer get more. */
-const FAULT_SEC = 180;
+/** Base duration of each fault. The longest `for` clause of the rules is added to it. */
+const BASE_FAULT_SEC = 180;
 
-/** At each run of a scenario. */
-const LOOKS = 4;
+/** How many times the rules are evaluated over each run of a scenario, each time with different timing. */
+const EVALUATIONS_PER_RUN = 4;
 
-function targetAmong(others: readonly string[]): string {
+function singleTarget(others: readonly string[]): string {
   if (others.length === 1) return others[0]!;
   const found = others.length === 0 ? 'there is none' : `there are ${others.length}: ${others.join(', ')}`;
   throw new UsageError(
@@ -39,28 +41,28 @@ function targetAmong(others: readonly string[]): string {
   );
 }
 
-/** Long enough for the most patient rule. */
-function faultSec({ groups }: RuleBook): number {
+/** Returns a fault duration that is long enough for the rule with the longest `for` clause. */
+function faultDurationSec({ groups }: RuleBook): number {
   const waits = groups.flatMap(({ rules }) => rules.map(({ forMs }) => forMs));
-  return FAULT_SEC + Math.ceil(Math.max(0, ...waits) / 1000);
+  return BASE_FAULT_SEC + Math.ceil(Math.max(0, ...waits) / 1000);
 }
 
 function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number): Fault[] {
   const faults = faultsOf(prepared.scenario.deployment, forSec * 1_000_000);
   const { except = [] } = request;
   const names = faults.filter(({ isHarmless }) => !isHarmless).map(({ name }) => name);
-  const stranger = except.find((name) => !names.includes(name));
-  if (stranger !== undefined) {
-    const hint = suggestion(stranger, names);
+  const unknownName = except.find((name) => !names.includes(name));
+  if (unknownName !== undefined) {
+    const hint = suggestion(unknownName, names);
     throw new UsageError(
-      `error: --except ${stranger}: the faults are ${names.join(', ')}${hint === '' ? '' : `; ${hint}`}`,
+      `error: --except ${unknownName}: the faults are ${names.join(', ')}${hint === '' ? '' : `; ${hint}`}`,
     );
   }
   return faults.filter(({ name }) => !except.includes(name));
 }
 
-/** A scenario is one run, and a deployment has one for each fault. */
-function playsFor(
+/** Returns one run for a scenario, or one run per fault for a deployment. */
+function runsFor(
   prepared: PreparedRun,
   faults: readonly Fault[],
   installation: Installation,
@@ -76,17 +78,17 @@ function writeMetrics(path: string, { runs, installation, seed }: Plays, faults:
   closeSync(file);
 }
 
-/** What is printed, and the exit status. */
-type Answer = readonly [text: string, status: number];
+/** The text to print and the exit status. */
+type Report = readonly [text: string, status: number];
 
-function scenarioAnswer(
+function scenarioReport(
   { json, runs }: AlertsRequest,
   { installation }: Plays,
   book: RuleBook,
-  watched: readonly Watched[],
+  results: readonly Watched[],
   paint: Paint,
-): Answer {
-  const alerts = tallied(watched.flatMap(({ fired, again }) => [fired, ...again]));
+): Report {
+  const alerts = tallied(results.flatMap(({ fired, again }) => [fired, ...again]));
   const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
   const { unjudged } = book;
   const text = json
@@ -95,17 +97,17 @@ function scenarioAnswer(
   return [text, EXIT_HELD];
 }
 
-function faultsAnswer(
+function faultsReport(
   { json }: AlertsRequest,
   { installation }: Plays,
   book: RuleBook,
-  watched: readonly Watched[],
+  results: readonly Watched[],
   faults: readonly Fault[],
   paint: Paint,
-): Answer {
-  const runsOf = (place: number) => watched.filter((_, task) => task % faults.length === place);
+): Report {
+  const runsOf = (index: number) => results.filter((_, task) => task % faults.length === index);
   const verdicts = judge(
-    faults.map((fault, place) => [fault, runsOf(place)]),
+    faults.map((fault, index) => [fault, runsOf(index)]),
     book,
   );
   const { useful, ...rest } = verdicts;
@@ -115,7 +117,7 @@ function faultsAnswer(
   return [text, verdicts.faults.every((each) => isAlerted(each, verdicts)) ? EXIT_HELD : EXIT_FAILED];
 }
 
-/** Carries the request out and gives the exit status. */
+/** Runs the command and returns the exit status. */
 export async function alertsCommand(
   request: AlertsRequest,
   worker: URL,
@@ -125,7 +127,7 @@ export async function alertsCommand(
   const { runs, seed, metrics } = request;
   const warnings: Problems = [];
   const { book, config, others } = sortFiles(request.files, warnings);
-  const prepared = prepare(targetAmong(others), request);
+  const prepared = prepare(singleTarget(others), request);
   const { isDeployment, scenario } = prepared;
   const installation =
     config === null ? usualInstallation(scenario.deployment) : installationOf(config, prepared, warnings);
@@ -133,25 +135,25 @@ export async function alertsCommand(
   if (alertNames(book).length === 0) {
     throw new UsageError('error: there is no alert that can be judged: name a rule file of Prometheus');
   }
-  const forSec = faultSec(book);
+  const forSec = faultDurationSec(book);
   const faults = isDeployment ? faultsFor(request, prepared, forSec) : [];
-  const plays: Plays = {
-    runs: playsFor(prepared, faults, installation, forSec),
-    ...{ installation, groups: book.groups, seed, looks: isDeployment ? 1 : LOOKS },
+  const job: Plays = {
+    runs: runsFor(prepared, faults, installation, forSec),
+    ...{ installation, groups: book.groups, seed, looks: isDeployment ? 1 : EVALUATIONS_PER_RUN },
   };
-  if (metrics !== undefined) writeMetrics(metrics, plays, faults);
-  const tasks = { seed: 0, runs: runs * plays.runs.length };
-  const work = { name: 'alerts', data: plays, perform: watching };
-  const watched: Watched[] = [];
-  for await (const run of playSeeds(work, tasks, worker, output, interrupted)) watched.push(run);
+  if (metrics !== undefined) writeMetrics(metrics, job, faults);
+  const tasks = { seed: 0, runs: runs * job.runs.length };
+  const work = { name: 'alerts', data: job, perform: watching };
+  const results: Watched[] = [];
+  for await (const run of playSeeds(work, tasks, worker, output, interrupted)) results.push(run);
   if (interrupted.aborted) {
-    printComplaint(output, `interrupted after ${watched.length} of ${tasks.runs} runs`);
+    printComplaint(output, `interrupted after ${results.length} of ${tasks.runs} runs`);
     return EXIT_INTERRUPTED;
   }
   const paint = createPaint(output.colour);
   const [text, status] = isDeployment
-    ? faultsAnswer(request, plays, book, watched, faults, paint)
-    : scenarioAnswer(request, plays, book, watched, paint);
+    ? faultsReport(request, job, book, results, faults, paint)
+    : scenarioReport(request, job, book, results, paint);
   printText(output, text);
   return status;
 }

@@ -1,4 +1,7 @@
-/** The stage of `sentinelsim check`: look, print, mend, and look again when a file is saved. */
+/**
+ * `sentinelsim check`: lints a deployment, prints the findings, applies fixes, and lints again on changes
+ * with `--watch`.
+ */
 import { type FSWatcher, watch, writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
@@ -21,29 +24,34 @@ import type { CheckRequest } from '../arguments/checkArguments.ts';
 import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
 import { EXIT_FAILED, EXIT_HELD } from './runCommand.ts';
 
-interface Looked {
+interface LintResult {
   readonly site: LintContext;
   readonly found: Found;
 }
 
 const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
 
-/** What cannot be followed is no finding; nothing is known of it. */
-function look(request: CheckRequest, output: Output): Looked {
-  const site = inspect(request.target, request);
-  const unknown = site.problems.filter(({ rule, severity }) => rule === UNKNOWN && severity === 'error');
-  if (unknown.length > 0 && site.groups.length === 0) throw new InputError(unknown);
+/**
+ * Lints the target. Input that sentinelsim cannot interpret is printed as a diagnostic and is not a finding.
+ */
+function lint(request: CheckRequest, output: Output): LintResult {
+  const context = inspect(request.target, request);
+  const unknown = context.problems.filter(({ rule, severity }) => rule === UNKNOWN && severity === 'error');
+  if (unknown.length > 0 && context.groups.length === 0) throw new InputError(unknown);
   printDiagnostics(output, unknown);
-  // Notes are named alone, and GitHub has annotations beside the text.
-  const isFolded = request.format === 'text' && request.notes !== true && !isOnGitHub();
-  return { site, found: findingsOf(site, ({ severity }) => !isFolded || severity !== 'note') };
+  // Text output lists notes by name only, except on GitHub, where annotations need their details.
+  const areNotesCollapsed = request.format === 'text' && request.notes !== true && !isOnGitHub();
+  return {
+    site: context,
+    found: findingsOf(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
+  };
 }
 
 function folderOf({ draft }: LintContext): string {
   return pathKind(draft.file) === 'folder' ? draft.file : dirname(draft.file);
 }
 
-function print({ site, found }: Looked, request: CheckRequest, output: Output): void {
+function print({ site, found }: LintResult, request: CheckRequest, output: Output): void {
   const { findings } = found;
   const { target, format } = request;
   if (format === 'json') printText(output, checkJson(target, folderOf(site), findings));
@@ -51,20 +59,20 @@ function print({ site, found }: Looked, request: CheckRequest, output: Output): 
   else if (format === 'junit') printText(output, checkJunit(target, findings));
   else if (format === 'github') for (const line of checkAnnotations(findings)) printText(output, line);
   else {
-    const context = {
+    const textOptions = {
       name: basename(resolve(folderOf(site))),
       tellsNotes: request.notes === true,
       fixable: request.fix ? 0 : findings.filter((finding) => mended([finding]).length > 0).length,
       target: [target, ...readingWords(request)].map(quoted).join(' '),
     };
-    printText(output, checkText(found, context, createPaint(output.colour)));
+    printText(output, checkText(found, textOptions, createPaint(output.colour)));
     if (isOnGitHub()) {
       for (const line of checkAnnotations(findings)) printComplaint(output, line);
     }
   }
 }
 
-async function isAgreed(question: string): Promise<boolean> {
+async function confirm(question: string): Promise<boolean> {
   const reader = createInterface({ input: process.stdin, output: process.stderr });
   try {
     return /^y(es)?$/i.test((await reader.question(question)).trim());
@@ -73,54 +81,55 @@ async function isAgreed(question: string): Promise<boolean> {
   }
 }
 
-/** Shows what would change, and writes it if that is wanted. */
-async function fix({ found }: Looked, { yes }: CheckRequest, output: Output): Promise<boolean> {
+/** Prints the diff of the fixes and writes them if the user confirms. Returns whether files were written. */
+async function applyFixes({ found }: LintResult, { yes }: CheckRequest, output: Output): Promise<boolean> {
   const files = mended(found.findings);
   if (files.length === 0) {
     printText(output, '\nThere is no line that --fix could write for these.');
     return false;
   }
   printText(output, `\n${differenceText(files, createPaint(output.colour))}`);
-  const what = count(files.length, 'file');
+  const fileCount = count(files.length, 'file');
   if (!yes && process.stdin.isTTY !== true) {
-    printText(output, `\nNothing is written: --yes writes ${what}.`);
+    printText(output, `\nNothing is written: --yes writes ${fileCount}.`);
     return false;
   }
-  if (!yes && !(await isAgreed(`\nWrite ${what}? [y/N] `))) return false;
+  if (!yes && !(await confirm(`\nWrite ${fileCount}? [y/N] `))) return false;
   for (const { file, text } of files) writeFileSync(file, text);
-  printText(output, `\n${what} written.`);
+  printText(output, `\n${fileCount} written.`);
   return true;
 }
 
-const ORDER: readonly Severity[] = ['note', 'warning', 'error'];
+const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
 
 function statusOf({ findings }: Found, { failOn }: CheckRequest): number {
   if (failOn === 'never') return EXIT_HELD;
-  const isGrave = ({ severity }: { severity: Severity }) => ORDER.indexOf(severity) >= ORDER.indexOf(failOn);
-  return findings.some(isGrave) ? EXIT_FAILED : EXIT_HELD;
+  const isFailing = ({ severity }: { severity: Severity }) =>
+    SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
+  return findings.some(isFailing) ? EXIT_FAILED : EXIT_HELD;
 }
 
-/** Editors save in several steps. */
-const QUIET_MS = 100;
+/** Debounce delay, because editors save a file in several steps. */
+const DEBOUNCE_MS = 100;
 
-/** Looks whenever something is saved beside a file that was read, until it is interrupted. */
-function repeat(request: CheckRequest, output: Output, interrupted: AbortSignal): Promise<void> {
+/** Lints again whenever anything changes in a folder that holds an input file, until interrupted. */
+function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortSignal): Promise<void> {
   let watchers: FSWatcher[] = [];
   let timer: NodeJS.Timeout | undefined;
-  const soon = () => {
+  const scheduleLint = () => {
     clearTimeout(timer);
-    timer = setTimeout(again, QUIET_MS);
+    timer = setTimeout(lintAndWatch, DEBOUNCE_MS);
   };
-  const again = () => {
+  const lintAndWatch = () => {
     for (const watcher of watchers) watcher.close();
     let files: readonly string[] = [request.target];
     if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
     try {
-      const looked = look(request, output);
-      const { draft, compose } = looked.site;
+      const result = lint(request, output);
+      const { draft, compose } = result.site;
       const lines = [...draft.redis, ...draft.sentinels].flatMap(({ places }) => [...places.values()]);
       files = [draft.file, ...(compose?.files ?? []), ...lines.map(({ at }) => at.file)];
-      print(looked, request, output);
+      print(result, request, output);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       printDiagnostics(output, error.diagnostics);
@@ -128,9 +137,9 @@ function repeat(request: CheckRequest, output: Output, interrupted: AbortSignal)
     const folders = new Set(files.map((file) => (pathKind(file) === 'folder' ? file : dirname(file))));
     watchers = [...folders]
       .filter((folder) => pathKind(folder) === 'folder')
-      .map((folder) => watch(folder, soon));
+      .map((folder) => watch(folder, scheduleLint));
   };
-  again();
+  lintAndWatch();
   return new Promise((done) => {
     interrupted.addEventListener('abort', () => {
       clearTimeout(timer);
@@ -146,15 +155,15 @@ export async function checkCommand(
   interrupted: AbortSignal,
 ): Promise<number> {
   if (request.watch) {
-    await repeat(request, output, interrupted);
+    await watchAndLint(request, output, interrupted);
     return EXIT_HELD;
   }
-  const looked = look(request, output);
-  print(looked, request, output);
+  const result = lint(request, output);
+  print(result, request, output);
   if (request.save !== undefined) {
     const { saveRuns } = await import('../savedRuns.ts');
-    for (const again of saveRuns(looked.found.findings, request.save)) printComplaint(output, again);
+    for (const command of saveRuns(result.found.findings, request.save)) printComplaint(output, command);
   }
-  const isMended = request.fix === true && (await fix(looked, request, output));
-  return statusOf(isMended ? look(request, output).found : looked.found, request);
+  const isFixed = request.fix === true && (await applyFixes(result, request, output));
+  return statusOf(isFixed ? lint(request, output).found : result.found, request);
 }

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim compare`: recorded runs against simulated ones of the same scenario. */
+/** `sentinelsim compare`: compares recordings of a real cluster with simulated runs of the same scenario. */
 import { compareRuns, shareThatAgrees } from '../../../analysis/compare/comparison.ts';
 import { comparedDocument, Observer } from '../../../analysis/compare/document.ts';
 import { coverageOf, type Observed, restrict } from '../../../analysis/compare/observed.ts';
@@ -13,7 +13,7 @@ import { playSeeds } from '../playSeeds.ts';
 import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
 import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
 
-/** Carries the request out and gives the exit status. `interrupted` ends the work early. */
+/** Runs the command and returns the exit status. `interrupted` stops the work early. */
 export async function compareCommand(
   request: CompareRequest,
   worker: URL,
@@ -46,7 +46,7 @@ export async function compareCommand(
   return shareThatAgrees(measures) * 100 >= least ? EXIT_HELD : EXIT_FAILED;
 }
 
-/** Plays a seed, and keeps of it what is compared. */
+/** Returns a function that simulates one seed and extracts the measures to compare. */
 export function observed(prepared: PreparedRun): (seed: number) => Observed {
   const observer = new Observer(prepared.scenario);
   return (seed) => observer.observe(comparedDocument.parse(simulate(prepared, seed).document));

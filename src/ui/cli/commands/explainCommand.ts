@@ -1,4 +1,6 @@
-/** The stage of `sentinelsim explain`: find out what the target is, explain it, hand the text to the printers. */
+/**
+ * `sentinelsim explain`: explains a run result, a scenario or a deployment, or prints the glossary of events.
+ */
 
 import { explainDocument, explainRun } from '../../../analysis/explain/explain.ts';
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
@@ -17,10 +19,10 @@ import { UsageError } from '../usageError.ts';
 
 const DEFAULT_SEED = 1;
 
-/** Carries the request out and gives the exit status. */
+/** Runs the command and returns the exit status. */
 export function explainCommand(
   request: ExplainRequest,
-  prepare: (path: string, reading: LoadOptions) => PreparedRun,
+  prepare: (path: string, options: LoadOptions) => PreparedRun,
   output: Output,
 ): number {
   const { target, glossary } = request;

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim explore`: play the study, and hand the answer to the printers. */
+/** `sentinelsim explore`: runs a study and prints its result. */
 import { closeSync, writeSync } from 'node:fs';
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { readDimension } from '../../../analysis/study/dimensions.ts';
@@ -26,7 +26,7 @@ import { UsageError } from '../usageError.ts';
 import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
 import { shardCommand } from './shardCommand.ts';
 
-/** What options say, over what a study file says. */
+/** Combines the study file, if any, with the command-line options, which extend or override it. */
 function questionOf(request: ExploreRequest): Question {
   const problems: Problems = [];
   const { targets, faults, client = [], require, vary } = request;
@@ -37,8 +37,8 @@ function questionOf(request: ExploreRequest): Question {
   const dimensions = vary.map((text) => readDimension(text, problems)).filter((each) => each !== null);
   throwErrors(problems);
   const { file = [], set = [], hosts = new Map(), change = [] } = request;
-  const written = targets.length === 1 ? readStudyFile(targets[0]!) : null;
-  const asked: Question = written ?? {
+  const fromFile = targets.length === 1 ? readStudyFile(targets[0]!) : null;
+  const base: Question = fromFile ?? {
     question: null,
     places: targets.map((path) => ({ path, reading: { file, set, hosts, change } })),
     dimensions: [],
@@ -48,17 +48,17 @@ function questionOf(request: ExploreRequest): Question {
     application: null,
   };
   return {
-    ...asked,
-    dimensions: [...asked.dimensions, ...dimensions],
-    require: [...asked.require, ...require],
-    faults: faults === undefined ? asked.faults : (PRESETS[faults] ?? readFaultFile(faults)),
-    application: client[0] === undefined ? asked.application : readApplication(client[0]),
+    ...base,
+    dimensions: [...base.dimensions, ...dimensions],
+    require: [...base.require, ...require],
+    faults: faults === undefined ? base.faults : (PRESETS[faults] ?? readFaultFile(faults)),
+    application: client[0] === undefined ? base.application : readApplication(client[0]),
   };
 }
 
-const isInParts = ({ shard, from }: ExploreRequest) => shard !== undefined || from !== undefined;
+const isSharded = ({ shard, from }: ExploreRequest) => shard !== undefined || from !== undefined;
 
-function commandOf(request: ExploreRequest): string {
+function reproduceCommand(request: ExploreRequest): string {
   const { targets, vary, require, faults, runs, seed } = request;
   return [
     'sentinelsim',
@@ -71,26 +71,26 @@ function commandOf(request: ExploreRequest): string {
     ...(faults === undefined ? [] : ['--faults', faults]),
     ...(runs === DEFAULT_RUNS ? [] : ['--runs', String(runs)]),
     ...(seed === 1 ? [] : ['--seed', String(seed)]),
-    ...(isInParts(request) ? ['--shard', '1/1'] : []),
+    ...(isSharded(request) ? ['--shard', '1/1'] : []),
   ]
     .map(quoted)
     .join(' ');
 }
 
-async function play(
+async function runStudy(
   study: Study,
   request: ExploreRequest,
   worker: URL,
   output: Output,
   stop: AbortSignal,
 ): Promise<Answer> {
-  const player = await openPlayer(study, request, 'results.jsonl', worker, output, stop);
+  const executor = await openPlayer(study, request, 'results.jsonl', worker, output, stop);
   const progress = startProgress(output, study.runs * study.variants.length, study.timeMs);
   const table = startTable(output, progress);
   let last: Answer | null = null;
   try {
     for await (const answer of explore(study, {
-      player,
+      player: executor,
       stop,
       progress: progress.update,
       folder: request.out,
@@ -100,50 +100,68 @@ async function play(
     }
   } finally {
     table.clear();
-    await player.close();
+    await executor.close();
   }
   return last!;
 }
 
-function textOf(answer: Answer, { json, csv, md }: ExploreRequest, { colour }: Output): string {
+function formatAnswer(answer: Answer, { json, csv, md }: ExploreRequest, { colour }: Output): string {
   if (json) return JSON.stringify(answer);
   if (csv) return studyCsv(answer);
   return md ? studyMarkdown(answer) : studyText(answer, createPaint(colour));
 }
 
-/** The worst runs open in the lab: in the one at this address, else in the page itself. */
-async function writePage(file: number, answer: Answer, site: string | undefined, pages: URL): Promise<void> {
+/**
+ * Writes the HTML report. Its worst runs link to the lab at `labUrl`, or else to a lab embedded in the
+ * report.
+ */
+async function writeHtmlReport(
+  file: number,
+  answer: Answer,
+  labUrl: string | undefined,
+  labFolder: URL,
+): Promise<void> {
   const { studyPage } = await import('../../report/study/studyPage.ts');
   const { linkedTo, within } = await import('../reportLab.ts');
-  const { links, lab } = site === undefined ? within(answer, pages) : await linkedTo(answer, site);
+  const { links, lab } = labUrl === undefined ? within(answer, labFolder) : await linkedTo(answer, labUrl);
   writeSync(file, studyPage(answer, links, lab));
   closeSync(file);
 }
 
-/** Carries the request out and gives the exit status. `interrupted` ends the study early, with the answer so far. */
+/**
+ * Runs the command and returns the exit status. `interrupted` stops the study early and prints the partial
+ * result.
+ */
 export async function exploreCommand(
   request: ExploreRequest,
   worker: URL,
-  labPages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
   checkFolder('--out', request.out);
   const { seed, runs, for: timeMs = null } = request;
   const build = buildOf(worker);
-  const extent = { seed, runs, timeMs, isFixed: isInParts(request), build, command: commandOf(request) };
+  const extent = {
+    seed,
+    runs,
+    timeMs,
+    isFixed: isSharded(request),
+    build,
+    command: reproduceCommand(request),
+  };
   const study = planStudy(questionOf(request), extent);
   if (!request.quiet) printDiagnostics(output, study.notes);
   if (request.shard !== undefined && request.shard.of > 1)
     return shardCommand(study, request.shard, request, worker, output, interrupted);
-  const page = openFile('--html', request.html);
-  const answer = await play(study, request, worker, output, interrupted);
-  if (page !== null) await writePage(page, answer, request.labSite, labPages);
-  printText(output, textOf(answer, request, output));
+  const htmlFile = openFile('--html', request.html);
+  const answer = await runStudy(study, request, worker, output, interrupted);
+  if (htmlFile !== null) await writeHtmlReport(htmlFile, answer, request.labSite, labFolder);
+  printText(output, formatAnswer(answer, request, output));
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
     const { showWorst } = await import('../foundExhibits.ts');
-    await showWorst(answer, labPages, output, interrupted);
+    await showWorst(answer, labFolder, output, interrupted);
   }
   return answer.recommended === null ? EXIT_FAILED : EXIT_HELD;
 }

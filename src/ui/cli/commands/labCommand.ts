@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim lab`: finds out what the target is, and has the page show it. */
+/** `sentinelsim lab`: loads the target and serves the lab page for it. */
 
 import { prepare } from '../../../input/load/prepare.ts';
 import { documentExhibit, isRunDocument } from '../../lab/documentExhibit.ts';
@@ -11,24 +11,24 @@ import { serveLab } from '../serveLab.ts';
 
 const DEFAULT_SEED = 1;
 
-/** `pages` is the folder of the built page. */
+/** Runs the command and returns the exit status. `labFolder` holds the built lab. */
 export async function labCommand(
   request: LabRequest,
-  pages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
   const { target, at, port } = request;
-  const exhibits = target === undefined ? [] : [exhibitOf(target, request)];
-  for (const { prepared } of exhibits)
+  const inputs = target === undefined ? [] : [loadInput(target, request)];
+  for (const { prepared } of inputs)
     if (prepared !== null) printDiagnostics(output, prepared.scenario.deployment.notes);
-  const placed = at === undefined ? exhibits : exhibits.map((exhibit) => ({ ...exhibit, at }));
-  await serveLab(placed, port, pages, output, interrupted);
+  const positioned = at === undefined ? inputs : inputs.map((input) => ({ ...input, at }));
+  await serveLab(positioned, port, labFolder, output, interrupted);
   return 0;
 }
 
-/** A lesson is Markdown, a run document JSON; all else is played as `run` plays it. */
-function exhibitOf(target: string, request: LabRequest): LabInput {
+/** Loads Markdown as a lesson and JSON as a run result. Any other target is loaded as `run` loads it. */
+function loadInput(target: string, request: LabRequest): LabInput {
   if (isRunDocument(target)) return documentExhibit(target, request.seed ?? null);
   if (/\.md$/i.test(target)) return loadLesson(target, prepare);
   return ownExhibit(prepare(target, request), request.seed ?? DEFAULT_SEED);

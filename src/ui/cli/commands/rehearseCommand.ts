@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim rehearse`: have the document rehearsed, and print what came of it. */
+/** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { rehearseInThread } from '../../../analysis/rehearse/inThread.ts';
@@ -11,7 +11,7 @@ import type { RehearseRequest } from '../arguments/rehearseArguments.ts';
 import { openFile } from '../outFiles.ts';
 import { type Output, printText } from '../printing.ts';
 
-/** Carries the request out and gives the exit status. */
+/** Runs the command and returns the exit status. */
 export async function rehearseCommand(request: RehearseRequest, output: Output): Promise<number> {
   const {
     target: file,
@@ -23,17 +23,17 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
     quiet = false,
   } = request;
   const { file: files = [], set = [], hosts, change = [] } = request;
-  const reading = {
+  const options = {
     file: request.deployment === undefined ? files.slice(1) : files,
     set,
     change,
     ...(hosts === undefined ? {} : { hosts }),
   };
-  const page = openFile('--html', request.html);
-  const rehearsed = await rehearseInThread({ file, deployment, reading, seed, given });
-  if (page !== null) writeFileSync(page, rehearsedPage(rehearsed));
-  if (json) printText(output, rehearsedJson(rehearsed));
-  else if (md) printText(output, rehearsedMarkdown(rehearsed));
-  else printText(output, rehearsedText(rehearsed, quiet, createPaint(output.colour)));
-  return rehearsed.blocks.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
+  const htmlFile = openFile('--html', request.html);
+  const rehearsal = await rehearseInThread({ file, deployment, reading: options, seed, given });
+  if (htmlFile !== null) writeFileSync(htmlFile, rehearsedPage(rehearsal));
+  if (json) printText(output, rehearsedJson(rehearsal));
+  else if (md) printText(output, rehearsedMarkdown(rehearsal));
+  else printText(output, rehearsedText(rehearsal, quiet, createPaint(output.colour)));
+  return rehearsal.blocks.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
 }

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim run`: simulate, and hand what came out to the printers. */
+/** `sentinelsim run`: simulates one or more seeds and prints the results. */
 import { closeSync, writeSync } from 'node:fs';
 import { forecastsOf } from '../../../analysis/clients/forecast.ts';
 import { slowNamesText } from '../../../analysis/clients/slowNames.ts';
@@ -39,11 +39,11 @@ export const EXIT_HELD = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_INTERRUPTED = 130;
 
-/** Carries the request out and gives the exit status. `interrupted` ends long work early. */
+/** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
   request: RunRequest,
   worker: URL,
-  labPages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
@@ -54,9 +54,9 @@ export async function runCommand(
     return EXIT_HELD;
   }
   const file = openFile('--out', request.out);
-  let played: Played;
+  let outcome: RunOutcome;
   try {
-    played =
+    outcome =
       request.runs === 1
         ? { status: runOnce(request, prepared, output, file), named: new Map([[request.seed, '']]) }
         : await runMany(request, prepared, worker, output, file, interrupted);
@@ -66,28 +66,30 @@ export async function runCommand(
   }
   if (request.lab) {
     const { showSeeds } = await import('../foundExhibits.ts');
-    await showSeeds(prepared, played.named, labPages, output, interrupted);
+    await showSeeds(prepared, outcome.named, labFolder, output, interrupted);
   }
-  return played.status;
+  return outcome.status;
 }
 
-interface Played {
+interface RunOutcome {
   readonly status: number;
-  /** Seeds that were told of, and what was said; empty: the only one. */
+  /**
+   * The seeds that the output mentions, each with its description. The description is empty for a single run.
+   */
   readonly named: ReadonlyMap<number, string>;
 }
 
-/** The command that repeats one run, ready to paste. */
+/** Returns a shell command that reproduces one run. */
 export function replayCommand(
-  { target, ...reading }: LoadOptions & Asked & { readonly target: string },
+  { target, ...options }: LoadOptions & Asked & { readonly target: string },
   seed: number,
 ): string {
   return [
     'sentinelsim',
     'run',
     target,
-    ...readingWords(reading),
-    ...clientWords(reading),
+    ...readingWords(options),
+    ...clientWords(options),
     '--seed',
     String(seed),
   ]
@@ -96,7 +98,7 @@ export function replayCommand(
 }
 
 function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, file: number | null): number {
-  const asked = askedApplications(request, prepared);
+  const requested = askedApplications(request, prepared);
   const startedAt = performance.now();
   const result = simulate(prepared, request.seed);
   const speed = speedText(result.simulatedMs, performance.now() - startedAt, '');
@@ -107,19 +109,19 @@ function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, fil
   const replay = replayCommand(request, request.seed);
   if (request.json) printText(output, text);
   else if (!request.quiet) {
-    const isReplaced = hasTakeover(result);
+    const isReplaced = hasFailover(result);
     const { deployment } = prepared.scenario;
-    const noFailover = isReplaced ? [] : whyNobody(prepared, request.seed);
+    const noFailover = isReplaced ? [] : noFailoverReasons(prepared, request.seed);
     const slowNames = () => (isReplaced ? slowNamesText(deployment) : null);
-    const applications = () => forecastsOf(prepared, result, applicationsOf(asked, deployment));
-    // A plain client that only writes tells of its waits by what it is refused.
+    const applications = () => forecastsOf(prepared, result, applicationsOf(requested, deployment));
+    // For plain write-only clients the recorded errors already explain every wait.
     const isPlain = prepared.scenario.clients.every(({ library, task }) => !library && !task);
     const waits = isPlain ? new Map() : waitsInShort(evidenceOfRun(prepared, request.seed));
     const context = { deployment, tests, replay, speed, noFailover, waits, slowNames, applications };
-    let between = '';
+    let separator = '';
     for (const paragraph of accountOf(document, context, output)) {
-      printText(output, between + paragraph);
-      between = '\n';
+      printText(output, separator + paragraph);
+      separator = '\n';
     }
   } else if (failures.length > 0) {
     printText(output, [...failures.map((text) => `✗ ${text}`), replay].join('\n'));
@@ -127,48 +129,48 @@ function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, fil
   return failures.length > 0 ? EXIT_FAILED : EXIT_HELD;
 }
 
-function whyNobody(prepared: PreparedRun, seed: number): NoFailover[] {
+function noFailoverReasons(prepared: PreparedRun, seed: number): NoFailover[] {
   if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explainRun(prepared, seed));
   const because = 'there is no Sentinel';
   return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
 }
 
-/** Of each master that is tested, or of any. */
-function hasTakeover({ document, tests }: RunResult): boolean {
+/** Whether every tested master was replaced or, without a failover test, whether any replica was promoted. */
+function hasFailover({ document, tests }: RunResult): boolean {
   return tests.length > 0
     ? tests.every(({ heir }) => heir !== null)
     : document.failovers.some(({ promotedAt }) => promotedAt !== null);
 }
 
-interface Playing {
+interface RunTaskOptions {
   readonly prepared: PreparedRun;
-  /** The text of the run documents is wanted. */
-  readonly isTold: boolean;
+  /** Whether to serialize each run result as JSON. */
+  readonly wantsJson: boolean;
 }
 
-interface Told {
+interface RunTaskResult {
   readonly summary: RunSummary;
   readonly simulatedMs: number;
-  /** The run document in JSON. */
+  /** The run result as JSON. Null if not requested. */
   readonly text: string | null;
 }
 
-/** Plays a seed, and tells what came of it. */
-export function told({ prepared, isTold }: Playing): (seed: number) => Told {
-  const played = isTold ? playedText(prepared) : '';
+/** Returns a function that simulates one seed and summarizes the run. */
+export function told({ prepared, wantsJson }: RunTaskOptions): (seed: number) => RunTaskResult {
+  const scenarioJson = wantsJson ? playedText(prepared) : '';
   return (seed) => {
     const { document, tests, simulatedMs } = simulateLazily(prepared, seed);
-    const text = isTold ? documentText(document.toPlain(), played) : null;
+    const text = wantsJson ? documentText(document.toPlain(), scenarioJson) : null;
     return { summary: summaryOf(document, tests), simulatedMs, text };
   };
 }
 
-/** Why nobody ever replaces a master of a deployment, whatever the seed. */
-function hopelessOf(prepared: PreparedRun, seed: number): string[] {
+/** Describes the masters of a deployment that can never fail over, whatever the seed, and why. */
+function describePermanentBlockers(prepared: PreparedRun, seed: number): string[] {
   const { document, tests } = simulate(prepared, seed);
   const reasons = whyNoFailover(explainRun(prepared, seed)).filter(({ lasting }) => lasting !== null);
-  const hopeless = tests.filter(({ name }) => reasons.some(({ master }) => master === name));
-  return answersOf(document, hopeless, reasons);
+  const blocked = tests.filter(({ name }) => reasons.some(({ master }) => master === name));
+  return answersOf(document, blocked, reasons);
 }
 
 async function runMany(
@@ -178,8 +180,8 @@ async function runMany(
   output: Output,
   file: number | null,
   interrupted: AbortSignal,
-): Promise<Played> {
-  const data = { prepared, isTold: request.json || file !== null };
+): Promise<RunOutcome> {
+  const data = { prepared, wantsJson: request.json || file !== null };
   const work = { name: 'run', data, perform: told };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();
@@ -217,7 +219,9 @@ function printSummary(
   }
   const context = {
     scenario: prepared.scenario.name,
-    answers: runs.some(({ failed }) => failed.length > 0) ? hopelessOf(prepared, request.seed) : [],
+    answers: runs.some(({ failed }) => failed.length > 0)
+      ? describePermanentBlockers(prepared, request.seed)
+      : [],
     replay: (seed: number) => replayCommand(request, seed),
     speed,
   };

@@ -1,4 +1,7 @@
-/** The stage of `sentinelsim explore --shard`: one part of a study, as a file for whoever puts the parts together. */
+/**
+ * `sentinelsim explore --shard`: runs one shard of a study and writes its results to a file that `--from` can
+ * merge.
+ */
 import { join } from 'node:path';
 import { jobsOf, jobsOfPart, type Part, playPart, runsOfJobs } from '../../../analysis/study/parts.ts';
 import type { Study } from '../../../analysis/study/study.ts';
@@ -18,14 +21,14 @@ export async function shardCommand(
 ): Promise<number> {
   const name = `part-${part.part}-of-${part.of}.jsonl`;
   const jobs = jobsOfPart(jobsOf(study), part);
-  const player = await openPlayer(study, request, name, worker, output, stop);
+  const executor = await openPlayer(study, request, name, worker, output, stop);
   const progress = startProgress(output, runsOfJobs(jobs));
   try {
-    const runs = await playPart(jobs, player, stop, progress.update);
+    const runs = await playPart(jobs, executor, stop, progress.update);
     progress.clear();
     printText(output, `${join(request.out, name)}: ${count(runs, 'run')}, part ${part.part} of ${part.of}`);
   } finally {
-    await player.close();
+    await executor.close();
   }
   return stop.aborted ? EXIT_INTERRUPTED : EXIT_HELD;
 }

@@ -1,4 +1,7 @@
-/** The stage of `sentinelsim shell`: a prompt on a terminal, or lines from a pipe. */
+/**
+ * `sentinelsim shell`: reads commands from an interactive prompt or from a pipe and runs them on a simulated
+ * cluster.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
@@ -18,7 +21,7 @@ import type { ShellRequest } from '../arguments/shellArguments.ts';
 import { type Output, printPiece } from '../printing.ts';
 
 const DEFAULT_SEED = 1;
-const SEEDS = 1_000_000;
+const DRILL_SEED_RANGE = 1_000_000;
 
 export async function shellCommand(
   request: ShellRequest,
@@ -27,14 +30,14 @@ export async function shellCommand(
 ): Promise<number> {
   const isTerminal = input.isTTY === true && output.out.isTTY === true;
   const { target } = request;
-  const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * SEEDS) : DEFAULT_SEED);
+  const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * DRILL_SEED_RANGE) : DEFAULT_SEED);
   const drill = request.drill ? new Drill(seed) : null;
   const prepared = prepare(target, { ...request, sentinelsOptional: true });
   const session = new Session({
     open: () => openHost(prepared, seed),
     seed,
     paint: createPaint(output.colour),
-    saved: (host, file) => save(host, prepared, file, seed),
+    saved: (host, file) => saveSession(host, prepared, file, seed),
     commands: OWN_COMMANDS,
     ...(drill === null ? {} : { drill }),
   });
@@ -46,48 +49,68 @@ export async function shellCommand(
       : {}),
     terminal: isTerminal,
   });
-  await (isTerminal ? talk(session, drill, lines, output) : read(session, drill, lines, output));
+  await (isTerminal
+    ? runInteractive(session, drill, lines, output)
+    : runPiped(session, drill, lines, output));
   lines.close();
   if (drill !== null) {
-    const again = ['sentinelsim', 'shell', target, '--drill', '--seed', `${seed}`].map(quoted).join(' ');
-    await printPiece(output, `\n${drill.account(session)}${'again'.padEnd(LABEL_WIDTH)}${again}\n`);
+    const reproduceCommand = ['sentinelsim', 'shell', target, '--drill', '--seed', `${seed}`]
+      .map(quoted)
+      .join(' ');
+    await printPiece(
+      output,
+      `\n${drill.account(session)}${'again'.padEnd(LABEL_WIDTH)}${reproduceCommand}\n`,
+    );
   }
   return 0;
 }
 
 function greeting({ host }: Session, isDrill: boolean): string {
   const { name, redis, sentinels } = host.site.deployment;
-  const who = `${name}: ${count(redis.length, 'server')} and ${count(sentinels.length, 'Sentinel')}, simulated`;
-  const what = isDrill
+  const heading = `${name}: ${count(redis.length, 'server')} and ${count(sentinels.length, 'Sentinel')}, simulated`;
+  const instructions = isDrill
     ? 'Something is wrong. Find it and mend it: the clock runs while you think. exit gives up.'
     : 'Type docker, docker compose or redis-cli; help lists the rest. Time passes only as long as commands take.';
-  return `${who}\n${what}\n`;
+  return `${heading}\n${instructions}\n`;
 }
 
-/** A person at a prompt. In a drill thinking takes time. */
-async function talk(session: Session, drill: Drill | null, lines: Interface, output: Output): Promise<void> {
-  let askedMs = performance.now();
-  const ask = () => {
-    askedMs = performance.now();
+/**
+ * Runs the prompt on a terminal. In a drill, the time that the user takes to type also passes in the
+ * simulation.
+ */
+async function runInteractive(
+  session: Session,
+  drill: Drill | null,
+  lines: Interface,
+  output: Output,
+): Promise<void> {
+  let promptedAtMs = performance.now();
+  const showPrompt = () => {
+    promptedAtMs = performance.now();
     lines.setPrompt(session.prompt);
     lines.prompt();
   };
   lines.on('SIGINT', () => {
     output.out.write('\n');
-    ask();
+    showPrompt();
   });
-  ask();
+  showPrompt();
   for await (const line of lines) {
-    if (drill !== null) session.pass(Math.round((performance.now() - askedMs) * 1000));
+    if (drill !== null) session.pass(Math.round((performance.now() - promptedAtMs) * 1000));
     await printPiece(output, await session.enter(line));
     if (session.isOver || drill?.isOver(session) === true) return;
-    ask();
+    showPrompt();
   }
   output.out.write('\n');
 }
 
-/** Lines of a pipe: each is shown behind the prompt at which it was typed. */
-async function read(session: Session, drill: Drill | null, lines: Interface, output: Output): Promise<void> {
+/** Runs lines from a pipe, echoing each one after the prompt. */
+async function runPiped(
+  session: Session,
+  drill: Drill | null,
+  lines: Interface,
+  output: Output,
+): Promise<void> {
   for await (const line of lines) {
     await printPiece(output, `${session.prompt}${line}\n`);
     await printPiece(output, await session.enter(line));
@@ -95,25 +118,25 @@ async function read(session: Session, drill: Drill | null, lines: Interface, out
   }
 }
 
-function save({ site }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
+function saveSession({ site }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
   const { play } = site;
   const { path, isDeployment, reading } = prepared;
   const origin: Origin = isDeployment
     ? { kind: 'deployment', path, ...(reading === undefined ? {} : { reading }) }
     : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
-  const again = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(quoted).join(' ');
+  const reproduceCommand = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(quoted).join(' ');
   const scenario = { ...play.prepared.scenario, durationUs: Math.ceil(play.nowUs) };
   const about = 'typed by hand in sentinelsim shell';
   const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
     name: prepared.scenario.name,
     about,
     expect: [],
-    head: [again],
+    head: [reproduceCommand],
   });
   try {
     writeFileSync(file, text);
   } catch (error) {
     return `${file} cannot be written: ${(error as Error).message}\n`;
   }
-  return `written. The same again: ${again}\n`;
+  return `written. The same again: ${reproduceCommand}\n`;
 }

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim survive`: play every loss, and hand what came of it to the printers. */
+/** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 import { writeFileSync } from 'node:fs';
 import { reportSilent } from '../../../analysis/study/plan.ts';
 import { groundsOf, lossesOf } from '../../../analysis/survive/losses.ts';
@@ -16,7 +16,10 @@ import { openFile } from '../outFiles.ts';
 import { type Output, printComplaint, printRemarks, printText, startProgress } from '../printing.ts';
 import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
 
-/** Carries the request out and gives the exit status. An interrupted table would be wrong: there is none. */
+/**
+ * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one
+ * would mislead.
+ */
 export async function surviveCommand(
   request: SurviveRequest,
   worker: URL,
@@ -33,12 +36,12 @@ export async function surviveCommand(
   throwErrors(problems);
 
   const { seed, runs, json } = request;
-  const page = openFile('--html', request.html);
+  const htmlFile = openFile('--html', request.html);
   const workers = new Workers(playing(), { name: 'survive', data: null }, worker);
   const bar = startProgress(output, runs * grounds.reduce((sum, ground) => sum + lossesOf(ground).length, 0));
   let done = 0;
-  const progress = (more: number) => {
-    done += more;
+  const progress = (finishedRuns: number) => {
+    done += finishedRuns;
     bar.update(done, 'then changes are tried');
   };
   const survivals = await survive(prepared, { seed, runs, workers, stop: interrupted, progress }).finally(
@@ -51,7 +54,7 @@ export async function surviveCommand(
     printComplaint(output, 'interrupted before every loss was played: --runs 5 is quicker');
     return EXIT_INTERRUPTED;
   }
-  if (page !== null) writeFileSync(page, survivePage(survivals));
+  if (htmlFile !== null) writeFileSync(htmlFile, survivePage(survivals));
   printText(output, json ? surviveJson(survivals) : surviveText(survivals, createPaint(output.colour)));
   if (!json) printRemarks(output, scenario.deployment.notes, request.target);
   return survivals.every(({ one }) => one.survived === one.all) ? EXIT_HELD : EXIT_FAILED;

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim test`: search, save what was found, hand it to the printers. */
+/** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
 
 import { closeSync, writeSync } from 'node:fs';
 import { catalogue } from '../../../../properties/catalogue.ts';
@@ -26,15 +26,15 @@ import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
 
 const DEFAULT_RUNS = 200;
 
-function usualRuns({ space }: SearchPlan): number {
+function defaultRunCount({ space }: SearchPlan): number {
   return space.kind === 'single' ? runsOfSingleFaults(space.base.scenario.deployment) : DEFAULT_RUNS;
 }
 
-/** Carries the request out and gives the exit status. `interrupted` ends the search early. */
+/** Runs the command and returns the exit status. `interrupted` stops the search early. */
 export async function testCommand(
   request: TestRequest,
   worker: URL,
-  labPages: URL,
+  labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
@@ -46,11 +46,11 @@ export async function testCommand(
   const plan = planOf(request, base);
   checkFolder('--out', request.out);
   const junit = openFile('--junit', request.junit);
-  // First, so that the last line is the command that replays a failure.
+  // Print warnings first, so that the last line of output is the command that reproduces a failure.
   if (!request.quiet) printRemarks(output, base.scenario.deployment.notes, request.target);
   try {
     const { time: timeMs = null, workers: processes = null } = request;
-    const runs = request.runs ?? (timeMs === null ? usualRuns(plan) : MOST_RUNS);
+    const runs = request.runs ?? (timeMs === null ? defaultRunCount(plan) : MOST_RUNS);
     const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
     const extent = {
       runs,
@@ -60,19 +60,19 @@ export async function testCommand(
       judgeLaws,
       progress: request.quiet ? () => {} : progress.update,
     };
-    const found = await search(plan, extent, interrupted).finally(progress.clear);
-    const saved = saveCounterexamples(found.findings, plan, request.out);
-    if (junit !== null) writeSync(junit, searchJunit(found, saved, request.target));
+    const result = await search(plan, extent, interrupted).finally(progress.clear);
+    const saved = saveCounterexamples(result.findings, plan, request.out);
+    if (junit !== null) writeSync(junit, searchJunit(result, saved, request.target));
     if (process.env.GITHUB_ACTIONS === 'true') {
-      for (const line of annotations(found, saved)) printComplaint(output, line);
+      for (const line of annotations(result, saved)) printComplaint(output, line);
     }
-    if (found.interrupted) printComplaint(output, `interrupted after ${count(found.runs, 'run')}`);
-    print(request, plan, found, saved, output);
+    if (result.interrupted) printComplaint(output, `interrupted after ${count(result.runs, 'run')}`);
+    print(request, plan, result, saved, output);
     if (request.lab) {
       const { showFound } = await import('../foundExhibits.ts');
-      await showFound(saved, found.findings, plan, labPages, output, interrupted);
+      await showFound(saved, result.findings, plan, labFolder, output, interrupted);
     }
-    return statusOf(found);
+    return statusOf(result);
   } finally {
     if (junit !== null) closeSync(junit);
   }
@@ -81,33 +81,33 @@ export async function testCommand(
 function print(
   request: TestRequest,
   plan: SearchPlan,
-  found: Search,
+  result: Search,
   saved: readonly SavedCounterexample[],
   output: Output,
 ): void {
   const { target, seed } = request;
   const paint = createPaint(output.colour);
   if (request.json) {
-    printText(output, searchJson(found, saved, target, seed));
-    printComplaint(output, paceText(found));
+    printText(output, searchJson(result, saved, target, seed));
+    printComplaint(output, paceText(result));
   } else if (request.quiet) {
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, seed, paint).join('\n'));
     }
   } else {
     if (plan.questions.length > 0) {
-      printText(output, answersText(found, saved, plan, paint));
+      printText(output, answersText(result, saved, plan, paint));
       return;
     }
-    const about = aboutText(request, plan, found);
+    const about = aboutText(request, plan, result);
     const context = {
       target,
       about,
       seed,
-      next: nextWords(request, found),
-      unasked: unaskedIn(request, plan),
+      next: continueCommandArgs(request, result),
+      unasked: skippedProperties(request, plan),
     };
-    printText(output, searchText(found, saved, context, paint));
+    printText(output, searchText(result, saved, context, paint));
   }
 }
 
@@ -117,14 +117,17 @@ function aboutText({ seed }: TestRequest, { space }: SearchPlan, { runs }: Searc
   return `${count(runs, 'run')} ${faults} random faults${seeds}`;
 }
 
-/** Only who asked for no law in particular is told what else there is. */
-function unaskedIn(request: TestRequest, { properties }: SearchPlan): string[] {
+/**
+ * Lists the properties that real Sentinel does not satisfy, which `--laws` skips. Empty unless `--laws` is
+ * used without `--property`.
+ */
+function skippedProperties(request: TestRequest, { properties }: SearchPlan): string[] {
   if (request.property.length > 0 || properties.length === 0) return [];
   return catalogue.filter(({ holds }) => !holds).map(({ name }) => name);
 }
 
-/** The same search on the seeds that come next, for a minute. */
-function nextWords(request: TestRequest, found: Search): string[] {
+/** Returns a command that continues the search on the next seeds for one minute. */
+function continueCommandArgs(request: TestRequest, result: Search): string[] {
   return [
     'sentinelsim',
     'test',
@@ -137,13 +140,13 @@ function nextWords(request: TestRequest, found: Search): string[] {
     ...(request.faults === undefined ? [] : ['--faults', request.faults]),
     ...(request.maxFaults === undefined ? [] : ['--max-faults', String(request.maxFaults)]),
     '--seed',
-    String(request.seed + found.runs),
+    String(request.seed + result.runs),
     '--time',
     '60s',
   ];
 }
 
-function statusOf(found: Search): number {
-  if (found.interrupted) return EXIT_INTERRUPTED;
-  return found.findings.some(({ verdict }) => verdict === 'falsified') ? EXIT_FAILED : EXIT_HELD;
+function statusOf(result: Search): number {
+  if (result.interrupted) return EXIT_INTERRUPTED;
+  return result.findings.some(({ verdict }) => verdict === 'falsified') ? EXIT_FAILED : EXIT_HELD;
 }

@@ -1,4 +1,4 @@
-/** The stage of `sentinelsim worker`: play what studies ask for, until somebody stops it. */
+/** `sentinelsim worker`: runs study jobs from a queue until it is stopped. */
 import { availableParallelism } from 'node:os';
 import { serve } from '../../../analysis/study/queue/serve.ts';
 import { count } from '../../../util/text/numbers.ts';
@@ -14,7 +14,7 @@ export async function workerCommand(
   output: Output,
   interrupted: AbortController,
 ): Promise<number> {
-  // As containers are stopped.
+  // Container runtimes stop a process with SIGTERM.
   process.once('SIGTERM', () => interrupted.abort());
   const processes = workers ?? availableParallelism();
   const runs = await serve(address, buildOf(worker), {

@@ -1,4 +1,6 @@
-/** The question, with the values that can be changed in it; and what came of the changes. */
+/**
+ * The page header: title, introduction with editable parameters, quiz, and the effect of the user's changes.
+ */
 import type { JSX } from 'preact';
 import { span } from '../../../util/text/numbers.ts';
 import { changeWords } from '../changes.ts';
@@ -26,8 +28,8 @@ import {
 } from './theatre.ts';
 
 export function Ask(): JSX.Element {
-  const shown = exhibit.value;
-  const place = listed.value.findIndex(({ title }) => title === shown?.title);
+  const input = exhibit.value;
+  const listIndex = listed.value.findIndex(({ title }) => title === input?.title);
   return (
     <header>
       <div class="crumb">
@@ -38,13 +40,13 @@ export function Ask(): JSX.Element {
             aria-haspopup="dialog"
             onClick={(event) => openList(event.currentTarget)}
           >
-            {place < 0
+            {listIndex < 0
               ? `${listedKind.value}s`
-              : `${listedKind.value} ${place + 1} of ${listed.value.length}`}{' '}
+              : `${listedKind.value} ${listIndex + 1} of ${listed.value.length}`}{' '}
             <span aria-hidden="true">▾</span>
           </button>
         )}
-        {shown !== null && (
+        {input !== null && (
           <button
             type="button"
             id="keep"
@@ -55,31 +57,31 @@ export function Ask(): JSX.Element {
           </button>
         )}
       </div>
-      <h1 tabIndex={-1}>{called.value(shown?.title ?? 'sentinelsim lab')}</h1>
-      {shown !== null && (
+      <h1 tabIndex={-1}>{called.value(input?.title ?? 'sentinelsim lab')}</h1>
+      {input !== null && (
         <p class="ask">
-          <Text text={called.value(shown.ask)} />
+          <TextWithParameters text={called.value(input.ask)} />
         </p>
       )}
-      {shown?.prediction != null && <Guess prediction={shown.prediction} />}
-      <Outcome />
+      {input?.prediction != null && <Quiz prediction={input.prediction} />}
+      <StatusLine />
     </header>
   );
 }
 
-/** With a button for each `{value}`. */
-function Text({ text }: { readonly text: string }): JSX.Element {
+/** Renders text with a button for each `{parameter}` placeholder. */
+function TextWithParameters({ text }: { readonly text: string }): JSX.Element {
   const pieces = text.split(/\{([\w-]+)\}/);
   return (
     <>
       {pieces.map((piece, index) =>
-        index % 2 === 0 || !isDial(piece) ? piece : <Value key={piece} name={piece} />,
+        index % 2 === 0 || !isDial(piece) ? piece : <ParameterButton key={piece} name={piece} />,
       )}
     </>
   );
 }
 
-function Value({ name }: { readonly name: DialName }): JSX.Element | null {
+function ParameterButton({ name }: { readonly name: DialName }): JSX.Element | null {
   const { label, read, text } = DIALS[name];
   const value = read(prepared.value!.scenario);
   if (value === null) return null;
@@ -98,11 +100,14 @@ function Value({ name }: { readonly name: DialName }): JSX.Element | null {
   );
 }
 
-/** A guess first, then the run that answers it. The answer takes the place of what had the focus, and is read out. */
-function Guess({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
+/**
+ * The lesson's quiz. Choosing starts playback; the answer replaces the buttons and takes focus, so screen
+ * readers announce it.
+ */
+function Quiz({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
   const chosen = guess.value;
-  // The answer is about the lesson's own run.
-  const isAsItWas = changes.value.length === 0 && seed.value === exhibit.value!.seed;
+  // The explanation applies only to the lesson's original seed and settings.
+  const isUnchanged = changes.value.length === 0 && seed.value === exhibit.value!.seed;
   if (chosen !== null)
     return (
       <p class="guess" tabIndex={-1} ref={(answer) => answer?.focus()}>
@@ -111,7 +116,7 @@ function Guess({ prediction: { choices, answer } }: { readonly prediction: Predi
             ? 'Right.'
             : `The answer: ${choices.find(({ isTrue }) => isTrue)?.text ?? ''}.`}
         </b>{' '}
-        {isAsItWas && <Text text={answer} />}
+        {isUnchanged && <TextWithParameters text={answer} />}
       </p>
     );
   return (
@@ -135,10 +140,13 @@ function Guess({ prediction: { choices, answer } }: { readonly prediction: Predi
 const HINT =
   'Change a marked value, or click a node: the past changes, and you see what would have happened.';
 
-/** One sentence compares what is with what was; it is read out, its buttons are not. */
-function Outcome(): JSX.Element {
+/**
+ * The status line, which compares the changed run with the original. Its text is a live region; its buttons
+ * are not.
+ */
+function StatusLine(): JSX.Element {
   const isCompared = trouble.value === '' && verdict.value !== null;
-  // What is long has the place of the picture.
+  // A multi-line error is shown in place of the diagram instead.
   const isShort = !trouble.value.includes('\n');
   return (
     <div class="verdict">
@@ -169,16 +177,16 @@ function Outcome(): JSX.Element {
   );
 }
 
-/** What came of it, unless that would answer the question first; and what can be done here. */
+/** Shows the write downtime, unless that would give away the quiz answer, and a usage hint or notice. */
 function Hint(): JSX.Element {
-  const isAsked = exhibit.value?.prediction != null && guess.value === null;
-  const wait = isAsked || original.value === null ? null : longestWait(original.value);
+  const isQuizOpen = exhibit.value?.prediction != null && guess.value === null;
+  const outage = isQuizOpen || original.value === null ? null : longestWait(original.value);
   return (
     <>
-      {wait !== null && (
+      {outage !== null && (
         <>
-          <b>No write for {span(wait.ms)}</b>: it takes {span(wait.silentMs)} until a Sentinel gives up on{' '}
-          {called.value(wait.master)}.{' '}
+          <b>No write for {span(outage.ms)}</b>: it takes {span(outage.silentMs)} until a Sentinel gives up on{' '}
+          {called.value(outage.master)}.{' '}
         </>
       )}
       <span class="muted wide">{notice.value || (isTold.value ? '' : HINT)}</span>

@@ -1,4 +1,4 @@
-/** Play, step, the clock, the pace, the axis. */
+/** The playback toolbar: play and step buttons, current time, speed, and time axis mode. */
 import type { JSX } from 'preact';
 import { moment } from '../../../util/text/numbers.ts';
 import { isPlaying, isStretched, now, PACES, type Pace, pace, play, rate, step } from './clock.ts';
@@ -18,16 +18,16 @@ function Icon({ name }: { readonly name: keyof typeof ICONS }): JSX.Element {
   );
 }
 
-const paceText = (each: Pace) => (each === 'auto' ? 'Auto' : `${each}×`);
+const speedLabel = (each: Pace) => (each === 'auto' ? 'Auto' : `${each}×`);
 
 function rateText(value: number): string {
   const digits = value < 0.0095 ? 3 : value < 0.095 ? 2 : value < 9.5 ? 1 : 0;
   return `at ${value.toFixed(digits)}×`;
 }
 
-function pickPace(each: Pace): void {
-  const isAlone = innerWidth <= 800;
-  pace.value = isAlone ? PACES[(PACES.indexOf(each) + 1) % PACES.length]! : each;
+function selectSpeed(each: Pace): void {
+  const isSingleButton = innerWidth <= 800;
+  pace.value = isSingleButton ? PACES[(PACES.indexOf(each) + 1) % PACES.length]! : each;
 }
 
 export function Controls(): JSX.Element {
@@ -61,9 +61,9 @@ export function Controls(): JSX.Element {
             title={
               each === 'auto' ? 'Slow where much happens, fast where nothing does' : `${each} times real time`
             }
-            onClick={() => pickPace(each)}
+            onClick={() => selectSpeed(each)}
           >
-            {paceText(each)}
+            {speedLabel(each)}
           </button>
         ))}
       </fieldset>

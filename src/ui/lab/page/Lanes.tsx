@@ -1,4 +1,4 @@
-/** The axis of time with its lanes: where one is, and the way anywhere. */
+/** The timeline: lanes along a time axis, with a playhead that the user can drag. */
 import { effect, signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -12,18 +12,18 @@ import { altered, endAt, isTold, original, showing, startAt } from './theatre.ts
 import { isLarge, size } from './theme.ts';
 import { toldLanes } from './toldLanes.ts';
 
-/** In units of the picture, which are pixels unless it is enlarged. */
+/** Width of the timeline in SVG units, which equal pixels except in full-screen mode. */
 const width = signal(1200);
-const RIGHT = 8;
+const RIGHT_MARGIN = 8;
 
 interface Axis {
   readonly left: number;
   readonly right: number;
   readonly isPhone: boolean;
-  /** Many opinions: they are thinner. */
+  /** Whether there are so many Sentinels that their lanes are drawn thinner. */
   readonly isCrowded: boolean;
   x(t: number): number;
-  /** Kept between the ends. */
+  /** Like `x`, but clamped to the visible range. */
   clipped(t: number): number;
   t(x: number): number;
 }
@@ -36,11 +36,11 @@ function axisOf(
   isCrowded: boolean,
 ): Axis {
   const left = isPhone ? 0 : 140;
-  const right = pixels - RIGHT;
-  const there = stretched ? byEvents : (t: number) => t;
-  const back = stretched ? fromEvents : (t: number) => t;
-  const [a, b] = [there(from), there(to)];
-  const x = (t: number) => left + ((there(t) - a) / (b - a || 1)) * (right - left);
+  const right = pixels - RIGHT_MARGIN;
+  const toAxis = stretched ? byEvents : (t: number) => t;
+  const fromAxis = stretched ? fromEvents : (t: number) => t;
+  const [a, b] = [toAxis(from), toAxis(to)];
+  const x = (t: number) => left + ((toAxis(t) - a) / (b - a || 1)) * (right - left);
   return {
     left,
     right,
@@ -48,7 +48,7 @@ function axisOf(
     isCrowded,
     x,
     clipped: (t) => Math.min(right, Math.max(left, x(Math.min(to, Math.max(from, t))))),
-    t: (at) => back(a + ((at - left) / (right - left)) * (b - a)),
+    t: (at) => fromAxis(a + ((at - left) / (right - left)) * (b - a)),
   };
 }
 
@@ -61,43 +61,43 @@ const HEIGHTS: Readonly<Record<Lane['kind'], readonly [number, number]>> = {
 const PHONE_HEIGHTS: typeof HEIGHTS = { master: [16, 4], opinion: [8, 4], writes: [13, 5], phases: [0, 0] };
 
 export function Lanes(): JSX.Element {
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const xOf = ({ clientX }: MouseEvent) =>
-    (clientX - box.current!.getBoundingClientRect().left) / size.peek();
+    (clientX - container.current!.getBoundingClientRect().left) / size.peek();
   useEffect(() => {
     const measure = () => {
-      width.value = box.current!.clientWidth / size.value;
+      width.value = container.current!.clientWidth / size.value;
     };
     const observer = new ResizeObserver(measure);
-    observer.observe(box.current!);
+    observer.observe(container.current!);
     const stop = effect(measure);
     const onWheel = (event: WheelEvent) => {
       event.preventDefault();
       zoom(Math.exp(event.deltaY * 0.0015), axis.peek().t(xOf(event)));
     };
-    box.current!.addEventListener('wheel', onWheel, { passive: false });
+    container.current!.addEventListener('wheel', onWheel, { passive: false });
     return () => {
       stop();
       observer.disconnect();
     };
   }, []);
   const isCrowded = useComputed(
-    () => Object.keys(showing.value?.film.sentinels ?? {}).length > MOST_OPINIONS,
+    () => Object.keys(showing.value?.film.sentinels ?? {}).length > MAX_FULL_HEIGHT_SENTINELS,
   );
   const axis = useComputed(() =>
     axisOf(width.value, view.value, isStretched.value, innerWidth <= 800, isCrowded.value),
   );
-  const subject = useComputed(() => (showing.value === null ? '' : subjectAt(showing.value.film, now.value)));
+  const master = useComputed(() => (showing.value === null ? '' : subjectAt(showing.value.film, now.value)));
   const lanes = useComputed(() => {
     if (showing.value === null) return [];
     if (isTold.value) return toldLanes(showing.value.film.document, startAt.value);
     const isChanged = altered.value !== null && showing.value === altered.value;
-    const all = lanesOf(showing.value, isChanged ? original.value : null, subject.value, startAt.value);
+    const all = lanesOf(showing.value, isChanged ? original.value : null, master.value, startAt.value);
     if (isLarge.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
     return width.value <= 760 ? all.filter(({ kind }) => kind !== 'phases') : all;
   });
-  const picture = useComputed(() => <Drawing lanes={lanes.value} axis={axis.value} />);
-  const words = useComputed(() => wordsOf(lanes.value));
+  const drawing = useComputed(() => <Drawing lanes={lanes.value} axis={axis.value} />);
+  const description = useComputed(() => describeLanes(lanes.value));
   const height = heightOf(lanes.value, axis.value);
   const scrub = (event: PointerEvent) => {
     if (event.buttons === 0) return;
@@ -106,7 +106,7 @@ export function Lanes(): JSX.Element {
   return (
     <div
       class="lanes"
-      ref={box}
+      ref={container}
       role="slider"
       tabIndex={0}
       aria-label="Time"
@@ -114,35 +114,35 @@ export function Lanes(): JSX.Element {
       aria-valuemax={endAt.value}
       aria-valuenow={Math.round(now.value)}
       aria-valuetext={moment(now.value)}
-      aria-description={words.value}
+      aria-description={description.value}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         scrub(event);
       }}
       onPointerMove={scrub}
     >
-      {/* biome-ignore lint/a11y/noSvgWithoutTitle: its title would follow the pointer everywhere */}
+      {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
       <svg width="100%" height={height * size.value} viewBox={`0 0 ${width.value} ${height}`}>
-        {picture}
-        <Head axis={axis.value} height={height} />
+        {drawing}
+        <Playhead axis={axis.value} height={height} />
       </svg>
     </div>
   );
 }
 
-/** What stands on them, for whoever does not see them. */
-function wordsOf(lanes: readonly Lane[]): string {
-  const told = lanes.map(({ label, spans }) => ({
+/** Describes the lanes as text, for screen readers. */
+function describeLanes(lanes: readonly Lane[]): string {
+  const labelled = lanes.map(({ label, spans }) => ({
     label,
     texts: spans.map(({ text }) => text).filter(Boolean),
   }));
-  return told
+  return labelled
     .filter(({ texts }) => texts.length > 0)
     .map(({ label, texts }) => `${label}: ${texts.join(', ')}`)
     .join('. ');
 }
 
-function Head({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
+function Playhead({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
   return (
     <g class="head" transform={`translate(${axis.clipped(now.value)} 0)`}>
       <path d={`M0 8V${height - 20}`} />
@@ -151,18 +151,18 @@ function Head({ axis, height }: { readonly axis: Axis; readonly height: number }
   );
 }
 
-/** More opinions than this would leave no room for the picture. */
-const MOST_OPINIONS = 5;
+/** With more Sentinels than this, lanes of normal height would leave no room for the cluster diagram. */
+const MAX_FULL_HEIGHT_SENTINELS = 5;
 
-const sizes = ({ isPhone, isCrowded }: Axis) => {
-  const usual = isPhone ? PHONE_HEIGHTS : HEIGHTS;
-  return isCrowded ? { ...usual, opinion: isPhone ? ([4, 2] as const) : ([8, 4] as const) } : usual;
+const laneSizes = ({ isPhone, isCrowded }: Axis) => {
+  const standard = isPhone ? PHONE_HEIGHTS : HEIGHTS;
+  return isCrowded ? { ...standard, opinion: isPhone ? ([4, 2] as const) : ([8, 4] as const) } : standard;
 };
-const top = ({ isPhone }: Axis) => (isPhone ? 14 : 26);
+const topMargin = ({ isPhone }: Axis) => (isPhone ? 14 : 26);
 
 function heightOf(lanes: readonly Lane[], axis: Axis): number {
-  const heights = lanes.map(({ kind }) => sizes(axis)[kind].reduce((sum, each) => sum + each, 0));
-  return top(axis) + heights.reduce((sum, each) => sum + each, 0) + 26;
+  const heights = lanes.map(({ kind }) => laneSizes(axis)[kind].reduce((sum, each) => sum + each, 0));
+  return topMargin(axis) + heights.reduce((sum, each) => sum + each, 0) + 26;
 }
 
 interface DrawingProps {
@@ -171,9 +171,9 @@ interface DrawingProps {
 }
 
 function Drawing({ lanes, axis }: DrawingProps): JSX.Element {
-  let y = top(axis);
+  let y = topMargin(axis);
   const rows = lanes.map((lane, index) => {
-    const [height, gap] = sizes(axis)[lane.kind];
+    const [height, gap] = laneSizes(axis)[lane.kind];
     const row = <Row key={`${lane.label}${index}`} lane={lane} axis={axis} y={y} height={height} />;
     y += height + gap;
     return row;
@@ -195,7 +195,7 @@ function Drawing({ lanes, axis }: DrawingProps): JSX.Element {
         ))}
       </defs>
       {rows}
-      <Marks axis={axis} height={y} />
+      <ActionMarkers axis={axis} height={y} />
       <Ticks axis={axis} y={y + 2} />
     </>
   );
@@ -212,7 +212,7 @@ function Row({
   readonly y: number;
   readonly height: number;
 }): JSX.Element {
-  const isOpinion = lane.kind === 'opinion';
+  const isSentinelLane = lane.kind === 'opinion';
   const [from, to] = view.value;
   return (
     <g>
@@ -221,7 +221,7 @@ function Row({
           {labelOf(lane)}
         </text>
       )}
-      {isOpinion && <path class="base" d={`M${axis.left} ${y + height + 0.5}H${axis.right}`} />}
+      {isSentinelLane && <path class="base" d={`M${axis.left} ${y + height + 0.5}H${axis.right}`} />}
       {lane.spans
         .filter((span) => span.to > from && span.from < to)
         .map((span) => (
@@ -231,14 +231,14 @@ function Row({
   );
 }
 
-const LONGEST_LABEL = 21;
+const MAX_LABEL_LENGTH = 21;
 
-/** The last words tell lanes apart. */
+/** Shortens a long label to its last word, which is the part that distinguishes lanes. */
 function labelOf(lane: Lane): string {
   const text = called.value(lane.label);
-  if (text.length <= LONGEST_LABEL) return text;
+  if (text.length <= MAX_LABEL_LENGTH) return text;
   const last = text.slice(text.lastIndexOf(' ') + 1);
-  return last.length <= LONGEST_LABEL ? last : `…${last.slice(last.length - LONGEST_LABEL + 1)}`;
+  return last.length <= MAX_LABEL_LENGTH ? last : `…${last.slice(last.length - MAX_LABEL_LENGTH + 1)}`;
 }
 
 const FILLS: Readonly<Partial<Record<Span['look'], string>>> = {
@@ -250,8 +250,8 @@ const FILLS: Readonly<Partial<Record<Span['look'], string>>> = {
   grey: 'var(--line)',
 };
 
-/** About as wide as a letter. */
-const LETTER = 6.7;
+/** Approximate width of one character, in SVG units. */
+const CHAR_WIDTH = 6.7;
 
 function Bar({
   span,
@@ -268,11 +268,14 @@ function Bar({
   const text = called.value(span.text);
   const [a, b] = [axis.clipped(span.from), axis.clipped(span.to)];
   const middle = y + height / 2;
-  const fits = text !== '' && b - a > text.length * LETTER + 14;
+  const fits = text !== '' && b - a > text.length * CHAR_WIDTH + 14;
   if (look === 'wedge') {
-    const grown = (x: number) => y + height * (1 - (axis.t(x) - span.from) / (span.to - span.from));
+    const wedgeTop = (x: number) => y + height * (1 - (axis.t(x) - span.from) / (span.to - span.from));
     return (
-      <path d={`M${a} ${y + height}V${grown(a)}L${b} ${grown(b)}V${y + height}Z`} fill="var(--bad-soft)" />
+      <path
+        d={`M${a} ${y + height}V${wedgeTop(a)}L${b} ${wedgeTop(b)}V${y + height}Z`}
+        fill="var(--bad-soft)"
+      />
     );
   }
   if (look === 'gone') return <path class="gone" d={`M${a} ${middle}H${b}`} />;
@@ -311,9 +314,9 @@ function Bar({
   );
 }
 
-/** Words with paper behind them. */
+/** A text label on an opaque background. */
 function Tag({ x, y, text }: { readonly x: number; readonly y: number; readonly text: string }): JSX.Element {
-  const width = text.length * LETTER + 8;
+  const width = text.length * CHAR_WIDTH + 8;
   return (
     <>
       <rect x={x - width / 2} y={y - 6} width={width} height={12} fill="var(--bg)" />
@@ -324,21 +327,24 @@ function Tag({ x, y, text }: { readonly x: number; readonly y: number; readonly 
   );
 }
 
-/** What was done to the cluster: the cause comes first. */
-function Marks({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
+/**
+ * Vertical markers for the scenario's actions. Where labels would overlap, the earlier action keeps its
+ * label.
+ */
+function ActionMarkers({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
   const [from, to] = view.value;
   const marks = marksOf(showing.value!.film.document)
     .filter(({ t }) => t >= from && t <= to)
     .map(({ t, text }) => ({ t, text: called.value(text) }));
-  let free = 0;
+  let nextFreeX = 0;
   return (
     <g class="marks">
       {marks.map(({ t, text }, index) => {
         const x = axis.x(t);
-        const long = text.length * LETTER + 16;
-        const isLeft = x + long > axis.right;
-        const isFree = !axis.isPhone && (isLeft ? x - long : x) >= free;
-        if (isFree) free = isLeft ? x : x + long;
+        const labelWidth = text.length * CHAR_WIDTH + 16;
+        const isLeft = x + labelWidth > axis.right;
+        const isFree = !axis.isPhone && (isLeft ? x - labelWidth : x) >= nextFreeX;
+        if (isFree) nextFreeX = isLeft ? x : x + labelWidth;
         return (
           <g key={`${t}${text}${index}`}>
             <path d={`M${x} 8V${height}`} />
@@ -354,16 +360,18 @@ function Marks({ axis, height }: { readonly axis: Axis; readonly height: number 
   );
 }
 
-const STEPS = [5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 120_000, 600_000];
+const TICK_STEPS_MS = [
+  5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 120_000, 600_000,
+];
 
 function Ticks({ axis, y }: { readonly axis: Axis; readonly y: number }): JSX.Element {
   const [from, to] = view.value;
-  const most = axis.isPhone ? 5 : 13;
-  const every = STEPS.find((step) => (to - from) / step <= most) ?? 3_600_000;
-  const first = Math.ceil(from / every);
+  const maxTicks = axis.isPhone ? 5 : 13;
+  const stepMs = TICK_STEPS_MS.find((step) => (to - from) / step <= maxTicks) ?? 3_600_000;
+  const first = Math.ceil(from / stepMs);
   const times = isStretched.value
     ? beats.value.map(({ t }) => t).filter((t) => t >= from && t <= to)
-    : Array.from({ length: Math.floor(to / every) - first + 1 }, (_, index) => (first + index) * every);
+    : Array.from({ length: Math.floor(to / stepMs) - first + 1 }, (_, index) => (first + index) * stepMs);
   let last = Number.NEGATIVE_INFINITY;
   return (
     <g class="ticks">

@@ -1,4 +1,7 @@
-/** Messages on a canvas below the nodes: hundreds of them cost a third of a millisecond there. */
+/**
+ * Draws messages in flight on a canvas behind the nodes. On a canvas, hundreds of them take about 0.3 ms per
+ * frame.
+ */
 import { effect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -8,12 +11,18 @@ import { type Dot, type MessagePicture, Messenger } from './messagePicture.ts';
 import { showing } from './theatre.ts';
 import { isDark } from './theme.ts';
 
-type Inks = Readonly<Record<Dot['hue'] | 'bg', string>>;
+type Palette = Readonly<Record<Dot['hue'] | 'bg', string>>;
 
-function inks(element: Element): Inks {
+function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
-  const ink = (name: string) => style.getPropertyValue(`--${name}`);
-  return { muted: ink('muted'), ink: ink('ink'), good: ink('good'), bad: ink('bad'), bg: ink('bg') };
+  const cssColour = (name: string) => style.getPropertyValue(`--${name}`);
+  return {
+    muted: cssColour('muted'),
+    ink: cssColour('ink'),
+    good: cssColour('good'),
+    bad: cssColour('bad'),
+    bg: cssColour('bg'),
+  };
 }
 
 export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
@@ -21,29 +30,29 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
   const { width, height, scale } = layout;
   useEffect(() => {
     const element = canvas.current!;
-    const sharp = devicePixelRatio || 1;
-    element.width = width * scale * sharp;
-    element.height = height * scale * sharp;
+    const pixelRatio = devicePixelRatio || 1;
+    element.width = width * scale * pixelRatio;
+    element.height = height * scale * pixelRatio;
     const context = element.getContext('2d')!;
-    context.setTransform(scale * sharp, 0, 0, scale * sharp, 0, 0);
-    let messenger: Messenger | null = null;
-    let film = showing.peek()?.film;
-    let colours: Inks | null = null;
+    context.setTransform(scale * pixelRatio, 0, 0, scale * pixelRatio, 0, 0);
+    let animator: Messenger | null = null;
+    let trace = showing.peek()?.film;
+    let colours: Palette | null = null;
     let dark: boolean | null = null;
     return effect(() => {
       const next = showing.value?.film;
       if (next === undefined) return;
-      if (messenger === null || next !== film) {
-        film = next;
-        messenger = new Messenger(next.messages, next.document.clients, layout);
+      if (animator === null || next !== trace) {
+        trace = next;
+        animator = new Messenger(next.messages, next.document.clients, layout);
       }
       if (colours === null || dark !== isDark.value) {
         dark = isDark.value;
-        colours = inks(element);
+        colours = readPalette(element);
       }
-      // Another pace is another picture of the same moment.
+      // Subscribe to the speed: the same instant is drawn differently at another speed.
       pace.value;
-      draw(context, messenger.picture(now.value), colours, layout);
+      draw(context, animator.picture(now.value), colours, layout);
     });
   }, [layout]);
   return <canvas ref={canvas} />;
@@ -52,7 +61,7 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
 function draw(
   context: CanvasRenderingContext2D,
   { dots, ways }: MessagePicture,
-  colours: Inks,
+  colours: Palette,
   { width, height, isTight }: Layout,
 ): void {
   context.clearRect(0, 0, width, height);

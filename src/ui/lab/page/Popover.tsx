@@ -1,36 +1,36 @@
-/** One small window at a time, beside what it is about. */
+/** The page's single popover, positioned next to the element that opened it. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
-interface Opened {
+interface PopoverState {
   readonly beside: Element;
   readonly title: string;
   content(): ComponentChildren;
 }
 
-export const opened = signal<Opened | null>(null);
+export const opened = signal<PopoverState | null>(null);
 
-export function open(beside: Element, title: string, content: () => ComponentChildren): void {
-  opened.value = { beside, title, content };
+export function open(anchor: Element, title: string, content: () => ComponentChildren): void {
+  opened.value = { beside: anchor, title, content };
 }
 
 export function close(): void {
-  const beside = opened.value?.beside;
+  const anchor = opened.value?.beside;
   opened.value = null;
-  if (beside instanceof HTMLElement || beside instanceof SVGElement) beside.focus();
+  if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
 }
 
 const MARGIN = 12;
 
 export function Popover(): JSX.Element | null {
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const { value } = opened;
   useLayoutEffect(() => {
-    const element = box.current;
+    const element = container.current;
     if (element === null || value === null) return;
     const { left, top, bottom } = value.beside.getBoundingClientRect();
-    // Where it was before, it may have been squeezed against the edge.
+    // Reset the position before measuring: at its old position the viewport edge may have squeezed it.
     element.style.left = '0';
     const { offsetWidth: width, offsetHeight: height } = element;
     const below = bottom + 8;
@@ -41,20 +41,20 @@ export function Popover(): JSX.Element | null {
     (first('[aria-current]') ?? first('button:not(:disabled)') ?? element).focus();
   }, [value]);
   useLayoutEffect(() => {
-    const leave = (event: PointerEvent) => {
-      if (opened.value !== null && !box.current?.contains(event.target as Node)) opened.value = null;
+    const closeOnOutsideClick = (event: PointerEvent) => {
+      if (opened.value !== null && !container.current?.contains(event.target as Node)) opened.value = null;
     };
-    addEventListener('pointerdown', leave, true);
-    return () => removeEventListener('pointerdown', leave, true);
+    addEventListener('pointerdown', closeOnOutsideClick, true);
+    return () => removeEventListener('pointerdown', closeOnOutsideClick, true);
   }, []);
   if (value === null) return null;
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (by === undefined) return;
+    const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (direction === undefined) return;
     event.preventDefault();
-    const buttons = [...box.current!.querySelectorAll<HTMLElement>('button:not(:disabled)')];
+    const buttons = [...container.current!.querySelectorAll<HTMLElement>('button:not(:disabled)')];
     const at = buttons.indexOf(document.activeElement as HTMLElement);
-    buttons[(at + by + buttons.length) % buttons.length]?.focus();
+    buttons[(at + direction + buttons.length) % buttons.length]?.focus();
   };
   return (
     <div
@@ -64,10 +64,10 @@ export function Popover(): JSX.Element | null {
       aria-label={value.title}
       aria-describedby="why"
       tabIndex={-1}
-      ref={box}
+      ref={container}
       onKeyDown={onKeyDown}
     >
-      {/* Orca does not tell of a focus that was in a picture before. */}
+      {/* The Orca screen reader does not announce focus that moves out of an SVG, so the title is an alert. */}
       <h3>
         <span role={value.beside instanceof SVGElement ? 'alert' : undefined}>{value.title}</span>
       </h3>
@@ -76,7 +76,7 @@ export function Popover(): JSX.Element | null {
   );
 }
 
-interface ItemProps {
+interface MenuItemProps {
   readonly label: string;
   readonly note?: string;
   readonly isChosen?: boolean;
@@ -84,8 +84,8 @@ interface ItemProps {
   pick(): void;
 }
 
-/** A line of a menu; picking it closes the window first. */
-export function Item({ label, note = '', isChosen, mark = '', pick }: ItemProps): JSX.Element {
+/** A menu item. Selecting it closes the popover, then calls `onSelect`. */
+export function Item({ label, note = '', isChosen, mark = '', pick }: MenuItemProps): JSX.Element {
   const onClick = () => {
     close();
     pick();

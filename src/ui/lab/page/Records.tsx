@@ -1,4 +1,7 @@
-/** Of a run that nobody filmed: the last thing that each node had written down by the moment shown. */
+/**
+ * Replaces the cluster diagram for a recorded run, which has no trace: shows each node's latest event at the
+ * current time.
+ */
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Track } from '../../../analysis/trace/film.ts';
@@ -9,30 +12,30 @@ import { shotAt } from '../sights.ts';
 import { now, seek } from './clock.ts';
 import { showing } from './theatre.ts';
 
-/** Node → its lines, in order. */
-function linesOf(events: readonly RunEvent[]): Map<string, Track<RunEvent>> {
-  const lines = new Map<string, Track<RunEvent>>();
+/** Groups the events by node, keeping their order. */
+function eventsByNode(events: readonly RunEvent[]): Map<string, Track<RunEvent>> {
+  const tracks = new Map<string, Track<RunEvent>>();
   for (const event of events) {
-    const own = lines.get(event.node) ?? [];
-    lines.set(event.node, own);
-    own.push({ t: event.t, shot: event });
+    const track = tracks.get(event.node) ?? [];
+    tracks.set(event.node, track);
+    track.push({ t: event.t, snapshot: event });
   }
-  return new Map([...lines].sort(([a], [b]) => a.localeCompare(b)));
+  return new Map([...tracks].sort(([a], [b]) => a.localeCompare(b)));
 }
 
 export function Records(): JSX.Element {
-  const lines = useComputed(() => linesOf(showing.value?.film.document.events ?? []));
+  const tracks = useComputed(() => eventsByNode(showing.value?.film.document.events ?? []));
   return (
     <main class="records" aria-label="What each node wrote down last">
-      {[...lines.value].map(([node, track]) => (
-        <Last key={node} node={node} track={track} />
+      {[...tracks.value].map(([node, track]) => (
+        <LastEvent key={node} node={node} track={track} />
       ))}
     </main>
   );
 }
 
-function Last({ node, track }: { readonly node: string; readonly track: Track<RunEvent> }): JSX.Element {
-  const { t, shot } = shotAt(track, now.value);
+function LastEvent({ node, track }: { readonly node: string; readonly track: Track<RunEvent> }): JSX.Element {
+  const { t, snapshot } = shotAt(track, now.value);
   const isLater = t > now.value;
   return (
     <section data-node={node} data-later={isLater ? '' : undefined}>
@@ -41,9 +44,14 @@ function Last({ node, track }: { readonly node: string; readonly track: Track<Ru
         <p>Its first line comes at {moment(t)}.</p>
       ) : (
         <>
-          <p>{meaningOf(shot.event) || shot.event}</p>
-          <button type="button" class="rule" onClick={() => seek(t)} title={`${shot.event} ${shot.message}`}>
-            {moment(t)} {shot.event} {shot.message}
+          <p>{meaningOf(snapshot.event) || snapshot.event}</p>
+          <button
+            type="button"
+            class="rule"
+            onClick={() => seek(t)}
+            title={`${snapshot.event} ${snapshot.message}`}
+          >
+            {moment(t)} {snapshot.event} {snapshot.message}
           </button>
         </>
       )}

@@ -1,4 +1,4 @@
-/** The id of a rule of the protocol; its text comes when somebody asks for one. */
+/** A button with the id of a protocol rule. The rule texts are loaded on the first click. */
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { loadScript } from './loadScript.ts';
@@ -12,17 +12,17 @@ async function loadRules(): Promise<void> {
 }
 
 export function Rule({ id }: { readonly id: string }): JSX.Element {
-  const tell = async (beside: Element) => {
-    // It is placed by its size.
+  const showRule = async (anchor: Element) => {
+    // Load the text before opening, because the popover's position depends on its size.
     if (Object.keys(rules.value).length === 0) await loadRules();
-    open(beside, id, () => (
+    open(anchor, id, () => (
       <p class="why" id="why">
         {rules.value[id] ?? ''}
       </p>
     ));
   };
   return (
-    <button type="button" class="rule" onClick={(event) => void tell(event.currentTarget)}>
+    <button type="button" class="rule" onClick={(event) => void showRule(event.currentTarget)}>
       {id}
     </button>
   );

@@ -1,4 +1,4 @@
-/** The cluster at the moment shown. */
+/** The SVG diagram of the cluster at the current playback time. */
 import { signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -19,36 +19,36 @@ import { openNodeMenu } from './nodeMenu.tsx';
 import { showing, shownRun } from './theatre.ts';
 import { isLarge } from './theme.ts';
 
-const pixels = signal<Point>([880, 390]);
+const containerSize = signal<Point>([880, 390]);
 
 export function Stage(): JSX.Element {
-  const box = useRef<HTMLElement>(null);
+  const container = useRef<HTMLElement>(null);
   useEffect(() => {
     const measure = () => {
-      pixels.value = [box.current!.clientWidth, box.current!.clientHeight];
+      containerSize.value = [container.current!.clientWidth, container.current!.clientHeight];
     };
     const observer = new ResizeObserver(measure);
-    observer.observe(box.current!);
+    observer.observe(container.current!);
     measure();
     return () => observer.disconnect();
   }, []);
   const layout = useComputed(() =>
     shownRun.value === null
       ? null
-      : layoutOf(shownRun.value.scenario, pixels.value, isLarge.value ? LARGE : USUAL),
+      : layoutOf(shownRun.value.scenario, containerSize.value, isLarge.value ? LARGE : USUAL),
   );
-  const picture = layout.value;
+  const currentLayout = layout.value;
   return (
-    <main class="stage" ref={box} aria-label="The cluster">
-      {picture !== null && showing.value !== null && (
+    <main class="stage" ref={container} aria-label="The cluster">
+      {currentLayout !== null && showing.value !== null && (
         <>
-          <Messages layout={picture} />
-          {/* biome-ignore lint/a11y/noSvgWithoutTitle: its title would follow the pointer everywhere */}
-          <svg viewBox={`0 0 ${picture.width} ${picture.height}`}>
-            <Links layout={picture} />
-            <Fences layout={picture} />
-            {[...picture.places.values()].map((place) => (
-              <Node key={place.name} place={place} layout={picture} />
+          <Messages layout={currentLayout} />
+          {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
+          <svg viewBox={`0 0 ${currentLayout.width} ${currentLayout.height}`}>
+            <ReplicationLinks layout={currentLayout} />
+            <IsolationOutlines layout={currentLayout} />
+            {[...currentLayout.places.values()].map((place) => (
+              <Node key={place.name} place={place} layout={currentLayout} />
             ))}
           </svg>
         </>
@@ -57,20 +57,20 @@ export function Stage(): JSX.Element {
   );
 }
 
-const colour: Readonly<Record<Tone, string>> = {
+const TONE_COLOURS: Readonly<Record<Tone, string>> = {
   plain: 'var(--muted)',
   good: 'var(--muted)',
   bad: 'var(--bad)',
 };
 
-/** Who copies whom. */
-function Links({ layout }: { readonly layout: Layout }): JSX.Element {
+/** Draws a line from each master to every replica that currently receives its replication stream. */
+function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
   const { servers } = showing.value!.film;
   const links = Object.entries(servers).flatMap(([name, track]) => {
-    const { shot } = shotAt(track, now.value);
-    const { master } = shot;
+    const { snapshot } = shotAt(track, now.value);
+    const { master } = snapshot;
     if (master === null || servers[master] === undefined) return [];
-    if (shot.life !== 'running' || shot.link !== 'up' || !shot.isFed) return [];
+    if (snapshot.status !== 'running' || snapshot.link !== 'up' || !snapshot.isMasterReachable) return [];
     return [pathOf(wayBetween(layout.places.get(master)!, layout.places.get(name)!, layout))];
   });
   return (
@@ -82,15 +82,15 @@ function Links({ layout }: { readonly layout: Layout }): JSX.Element {
   );
 }
 
-/** Those that are off the network, by columns. */
-function apart(layout: Layout): Map<number, Place[]> {
-  const { film } = showing.value!;
+/** Groups the currently isolated nodes by the x coordinate of their column. */
+function isolatedByColumn(layout: Layout): Map<number, Place[]> {
+  const { film: trace } = showing.value!;
   const columns = new Map<number, Place[]>();
   for (const place of layout.places.values()) {
-    const track = film.servers[place.name] ?? film.clients[place.name] ?? firstOpinion(place.name);
-    const shot =
-      track === undefined ? null : shotAt<{ readonly isolation: number } | null>(track, now.value).shot;
-    if (shot === null || shot.isolation === 0) continue;
+    const track = trace.servers[place.name] ?? trace.clients[place.name] ?? firstMonitorTrack(place.name);
+    const snapshot =
+      track === undefined ? null : shotAt<{ readonly isolation: number } | null>(track, now.value).snapshot;
+    if (snapshot === null || snapshot.isolation === 0) continue;
     columns.set(place.x, [...(columns.get(place.x) ?? []), place]);
   }
   return columns;
@@ -100,19 +100,19 @@ const marginOf = ({ isTight }: Layout) => (isTight ? 12 : 16);
 const widestOf = (places: readonly Place[], layout: Layout) =>
   Math.max(...places.map(({ reach }) => reach)) + marginOf(layout);
 
-function Fences({ layout }: { readonly layout: Layout }): JSX.Element {
+function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element {
   const margin = marginOf(layout);
   return (
     <g class="fences">
-      {[...apart(layout).values()].map((places) => {
+      {[...isolatedByColumn(layout).values()].map((places) => {
         const widest = widestOf(places, layout);
         const top =
           Math.min(...places.map(({ y, reach, kind }) => y - (kind === 'client' ? 16 : reach))) - margin;
-        const foot = layout.isTight ? 30 : 0;
+        const labelHeight = layout.isTight ? 30 : 0;
         const bottom =
           Math.max(...places.map(({ y, reach, kind }) => y + (kind === 'client' ? 16 : reach))) +
           margin +
-          foot;
+          labelHeight;
         const { x } = places[0]!;
         return (
           <rect
@@ -129,7 +129,7 @@ function Fences({ layout }: { readonly layout: Layout }): JSX.Element {
   );
 }
 
-function firstOpinion(name: string) {
+function firstMonitorTrack(name: string) {
   return Object.values(showing.value!.film.sentinels[name] ?? {})[0]?.track;
 }
 
@@ -140,37 +140,37 @@ interface NodeProps {
 
 function Node({ place, layout }: NodeProps): JSX.Element {
   const { name, kind, x, y, reach } = place;
-  const { film } = showing.value!;
-  const subject = subjectAt(film, now.value);
+  const { film: trace } = showing.value!;
+  const master = subjectAt(trace, now.value);
   const shape =
     kind === 'sentinel' ? (
-      <Eye place={place} layout={layout} master={subject} />
+      <SentinelShape place={place} layout={layout} master={master} />
     ) : kind === 'server' ? (
-      <Disc place={place} />
+      <ServerShape place={place} />
     ) : (
-      <Box place={place} />
+      <ClientShape place={place} />
     );
-  const seen =
+  const viewModel =
     kind === 'sentinel'
-      ? sentinelSight(film, name, subject, now.value)
+      ? sentinelSight(trace, name, master, now.value)
       : kind === 'server'
-        ? serverSight(film, name, now.value)
-        : clientSight(film, name, now.value);
-  const [head, detail, brief] = [seen.head, seen.detail, seen.brief].map(called.value) as [
+        ? serverSight(trace, name, now.value)
+        : clientSight(trace, name, now.value);
+  const [head, detail, brief] = [viewModel.head, viewModel.detail, viewModel.brief].map(called.value) as [
     string,
     string,
     string,
   ];
-  const sight = { ...seen, head, detail, brief };
-  const open = (event: Event) => openNodeMenu(place, event.currentTarget as Element);
+  const shortened = { ...viewModel, head, detail, brief };
+  const openMenu = (event: Event) => openNodeMenu(place, event.currentTarget as Element);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
     event.stopPropagation();
-    open(event);
+    openMenu(event);
   };
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a button cannot stand in a picture
+    // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain a button element
     <g
       class="node"
       transform={`translate(${x} ${y})`}
@@ -178,72 +178,80 @@ function Node({ place, layout }: NodeProps): JSX.Element {
       role="button"
       aria-label={[...new Set([called.value(name), head, detail])].filter(Boolean).join(', ')}
       data-node={name}
-      onClick={open}
+      onClick={openMenu}
       onKeyDown={onKeyDown}
     >
       <circle class="focus" r={kind === 'client' ? 0 : reach + 8} />
       {shape}
-      <Words place={place} sight={sight} layout={layout} />
+      <NodeLabels place={place} viewModel={shortened} layout={layout} />
     </g>
   );
 }
 
-/** About as wide as a letter. */
-const LETTER = 7.3;
+/** Approximate width of one character, in SVG units. */
+const CHAR_WIDTH = 7.3;
 
-/** A name that fits stands in the shape. */
+/** Whether a name is short enough to be drawn inside the node's shape. */
 export const fits = (name: string) => name.length <= 3;
 
-function Words({ place, sight, layout }: NodeProps & { readonly sight: Sight }): JSX.Element {
+function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewModel: Sight }): JSX.Element {
   const { kind, reach } = place;
   const name = called.value(place.name);
-  const { head, detail, brief, tone } = sight;
+  const { head, detail, brief, tone } = viewModel;
   const isNamed = kind === 'client' || (kind === 'server' && fits(name));
   if (layout.isTight) {
     const below = kind === 'client' ? 32 : reach + 18;
-    // The eye looks at whom it names.
+    // In the compact layout a label must fit the column width.
     const isFitting = (text: string) => text.length * layout.fontSize * 0.56 < layout.every - 6;
-    // Of `redis-12` the number tells it from its neighbours.
+    // If a name such as `redis-12` does not fit, its last part is enough to identify the node.
     const shown = isFitting(name) || layout.every > 60 ? name : name.slice(name.lastIndexOf('-') + 1);
     return (
       <g class="words tight" text-anchor="middle" font-size={layout.fontSize}>
         {!isNamed && <text y={below}>{shown}</text>}
-        <text class="second" y={below + (isNamed ? 0 : layout.fontSize + 3)} style={{ fill: colour[tone] }}>
+        <text
+          class="second"
+          y={below + (isNamed ? 0 : layout.fontSize + 3)}
+          style={{ fill: TONE_COLOURS[tone] }}
+        >
           {isFitting(brief) ? brief : ''}
         </text>
       </g>
     );
   }
-  const fenced = apart(layout).get(place.x);
-  const isFenced = fenced?.includes(place) ?? false;
-  const beside = isFenced ? widestOf(fenced!, layout) + 12 : reach + (kind === 'client' ? 14 : 18);
-  // The last column has the rest of the picture.
+  const isolated = isolatedByColumn(layout).get(place.x);
+  const isIsolated = isolated?.includes(place) ?? false;
+  const labelX = isIsolated ? widestOf(isolated!, layout) + 12 : reach + (kind === 'client' ? 14 : 18);
+  // Labels in the last column may extend to the edge of the diagram.
   const next = place.x + layout.every + reach > layout.width ? layout.width : place.x + layout.every - reach;
-  const room = next - place.x - beside;
-  const fitting = (text: string, shorter: string) => (text.length * LETTER > room - 10 ? shorter : text);
+  const availableWidth = next - place.x - labelX;
+  const textOrShorter = (text: string, shorter: string) =>
+    text.length * CHAR_WIDTH > availableWidth - 10 ? shorter : text;
   if (kind === 'client')
     return (
-      <text class="words second" x={beside} y={5} style={{ fill: colour[tone] }}>
-        {fitting(detail, brief)}
+      <text class="words second" x={labelX} y={5} style={{ fill: TONE_COLOURS[tone] }}>
+        {textOrShorter(detail, brief)}
       </text>
     );
   const isServer = kind === 'server';
   const first = isServer && !isNamed ? name : head;
-  const whole = [head, detail].filter(Boolean).join(head === 'dead' ? ' ' : ', ');
-  const second = isServer && !isNamed ? fitting(whole, fitting(detail, brief)) : fitting(detail, brief);
+  const fullText = [head, detail].filter(Boolean).join(head === 'dead' ? ' ' : ', ');
+  const second =
+    isServer && !isNamed
+      ? textOrShorter(fullText, textOrShorter(detail, brief))
+      : textOrShorter(detail, brief);
   return (
     <g class="words">
-      <text x={beside} y={-4} style={{ fill: head === 'dead' && isNamed ? 'var(--bad)' : '' }}>
-        {fitting(first, name)}
+      <text x={labelX} y={-4} style={{ fill: head === 'dead' && isNamed ? 'var(--bad)' : '' }}>
+        {textOrShorter(first, name)}
       </text>
-      <text class="second" x={beside} y={16} style={{ fill: colour[tone] }}>
+      <text class="second" x={labelX} y={16} style={{ fill: TONE_COLOURS[tone] }}>
         {second}
       </text>
     </g>
   );
 }
 
-function Disc({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
+function ServerShape({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
   const { shape, tone } = serverSight(showing.value!.film, name, now.value);
   const hue = tone === 'bad' ? 'bad' : 'good';
   const isMaster = shape === 'takes writes' || shape === 'refuses';
@@ -271,12 +279,13 @@ function Disc({ place: { name, reach } }: { readonly place: Place }): JSX.Elemen
   );
 }
 
-function Eye({ place, layout, master }: NodeProps & { readonly master: string }): JSX.Element {
+/** Draws a Sentinel as an eye that looks at the node it reports as master. The ring fills while no reply arrives. */
+function SentinelShape({ place, layout, master }: NodeProps & { readonly master: string }): JSX.Element {
   const { name, reach, x, y } = place;
   const { isUp, isLeading, silence, host } = sentinelSight(showing.value!.film, name, master, now.value);
-  const seen = layout.places.get(host);
-  const away = seen === undefined ? 1 : Math.hypot(seen.x - x, seen.y - y);
-  const turn = seen === undefined ? 0 : (reach - (layout.isTight ? 11 : 13)) / away;
+  const target = layout.places.get(host);
+  const distance = target === undefined ? 1 : Math.hypot(target.x - x, target.y - y);
+  const pupilShift = target === undefined ? 0 : (reach - (layout.isTight ? 11 : 13)) / distance;
   return (
     <>
       <circle
@@ -302,15 +311,15 @@ function Eye({ place, layout, master }: NodeProps & { readonly master: string })
         <circle
           r={layout.isTight ? 6 : 7}
           fill="var(--ink)"
-          cx={seen === undefined ? 0 : (seen.x - x) * turn}
-          cy={seen === undefined ? 0 : (seen.y - y) * turn}
+          cx={target === undefined ? 0 : (target.x - x) * pupilShift}
+          cy={target === undefined ? 0 : (target.y - y) * pupilShift}
         />
       )}
     </>
   );
 }
 
-function Box({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
+function ClientShape({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
   const { tone } = clientSight(showing.value!.film, name, now.value);
   return (
     <>

@@ -1,4 +1,4 @@
-/** What happens now, why, and what comes next; then the whole story, moment by moment. */
+/** The narration panel: the current step with its reason, the next step, and the list of all steps. */
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -11,70 +11,70 @@ import { called } from './names.ts';
 import { Rule } from './Rule.tsx';
 import { isTold, isUntold, listed, listedKind, showing, showsOriginal } from './theatre.ts';
 
-const NOW_MS = 60;
-const WELL =
+const NOW_THRESHOLD_MS = 60;
+const HEALTHY_TEXT =
   'Every master takes writes, every replica copies its master, and every Sentinel hears from every master.';
 
-/** Before the first event: what is not as it should be. */
-const unwell = computed(() => (showing.value === null ? [] : unwellAt(showing.value.film, now.value)));
-const quiet = computed(() => (unwell.value.length === 0 ? 'All is well' : 'Not all is well'));
+/** Descriptions of the unhealthy nodes, shown before the first step. */
+const problems = computed(() => (showing.value === null ? [] : unwellAt(showing.value.film, now.value)));
+const healthHeadline = computed(() => (problems.value.length === 0 ? 'All is well' : 'Not all is well'));
 const isPhone = () => innerWidth <= 800;
-/** Names of nodes stay as they are. */
-const capital = (text: string) =>
+/** Capitalizes a leading plain word, but not a node name such as `redis-1` or `r1`. */
+const capitalize = (text: string) =>
   /^[a-z]+(?![\w-])/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-const sentenceOf = (text: string) => (text === '' ? '' : `${capital(text)}.`);
-/** Short enough for the list. */
+const toSentence = (text: string) => (text === '' ? '' : `${capitalize(text)}.`);
+/** Formats a time in seconds without a unit, short enough for the step list. */
 export const clock = (t: number) => (Math.abs(t) < 9995 ? (t / 1000).toFixed(2) : (t / 1000).toFixed(1));
 
 export function Story(): JSX.Element {
   return (
     <>
-      <Spoken />
-      <Now />
-      <Beats />
+      <LiveRegion />
+      <CurrentStep />
+      <StepList />
     </>
   );
 }
 
-/** For whoever does not see the page: what has just happened, in one piece; while time goes on, only what it was. */
-function Spoken(): JSX.Element {
-  const beat = beats.value[beatIndex.value];
-  const told = beat?.sentences.map(({ text, because }) =>
-    [text, isPlaying.value ? '' : sentenceOf(because)].filter(Boolean).join('. '),
+/** Announces the current step to screen readers. The reasons are omitted during playback. */
+function LiveRegion(): JSX.Element {
+  const step = beats.value[beatIndex.value];
+  const texts = step?.sentences.map(({ text, because }) =>
+    [text, isPlaying.value ? '' : toSentence(because)].filter(Boolean).join('. '),
   );
   return (
     <p class="spoken" role="status" aria-atomic="true">
       {showsOriginal.value && 'Originally: '}
-      {beat === undefined ? quiet : `${moment(beat.t)}: ${told!.join('; ')}`}
+      {step === undefined ? healthHeadline : `${moment(step.t)}: ${texts!.join('; ')}`}
     </p>
   );
 }
 
-function Now(): JSX.Element {
+function CurrentStep(): JSX.Element {
   const index = beatIndex.value;
-  const beat = beats.value[index];
+  const step = beats.value[index];
   const next = beats.value[index + 1];
   const since =
-    beat === undefined
+    step === undefined
       ? 'Before the first event'
-      : now.value - beat.t < NOW_MS
+      : now.value - step.t < NOW_THRESHOLD_MS
         ? 'Now'
-        : `Since ${clock(beat.t)} s`;
+        : `Since ${clock(step.t)} s`;
   return (
     <section class="now">
       <div class="clock">{since}</div>
-      {beat === undefined && isTold.value ? (
+      {step === undefined && isTold.value ? (
         <h2>Nothing is told of this time</h2>
-      ) : beat === undefined ? (
+      ) : step === undefined ? (
         <>
-          <h2>{quiet}</h2>
-          <p>{unwell.value.length === 0 ? WELL : `${called.value(unwell.value.join('; '))}.`}</p>
+          <h2>{healthHeadline}</h2>
+          <p>{problems.value.length === 0 ? HEALTHY_TEXT : `${called.value(problems.value.join('; '))}.`}</p>
         </>
       ) : (
         <div>
-          <Telling sentence={beat.sentences[0]} isFirst />
-          {beat.sentences.slice(1).map((sentence) => (
-            <Telling key={sentence.text} sentence={sentence} />
+          <SentenceView sentence={step.sentences[0]} isFirst />
+          {step.sentences.slice(1).map((sentence) => (
+            <SentenceView key={sentence.text} sentence={sentence} />
           ))}
         </div>
       )}
@@ -83,22 +83,22 @@ function Now(): JSX.Element {
           Next, in {span(next.t - now.value)}: {next.sentences[0].text}
         </p>
       ) : (
-        !isUntold.value && <End />
+        !isUntold.value && <ClosingRemarks />
       )}
     </section>
   );
 }
 
-/** On a phone the story is below the picture: its headline stays in sight. */
+/** Repeats the current headline on phones, where the narration is below the diagram and out of view. */
 export function Headline(): JSX.Element {
   return (
     <p class="headline" aria-hidden="true">
-      {beats.value[beatIndex.value]?.sentences[0].text ?? quiet}
+      {beats.value[beatIndex.value]?.sentences[0].text ?? healthHeadline}
     </p>
   );
 }
 
-function Telling({
+function SentenceView({
   sentence,
   isFirst = false,
 }: {
@@ -108,7 +108,7 @@ function Telling({
   const { text, because, rule } = sentence;
   const reason = (
     <>
-      {sentenceOf(because)}
+      {toSentence(because)}
       {rule !== null && ' '}
       {rule !== null && <Rule id={rule} />}
     </>
@@ -123,14 +123,14 @@ function Telling({
     );
   return (
     <>
-      <h2>{/^(the|no|an?) /.test(text) ? capital(text) : text}</h2>
+      <h2>{/^(the|no|an?) /.test(text) ? capitalize(text) : text}</h2>
       {(because !== '' || rule !== null) && <p>{reason}</p>}
     </>
   );
 }
 
-/** After the last event: what comes of it, and what would change it. */
-function End(): JSX.Element {
+/** Shown after the last step: remarks on the outcome and on the settings that would change it. */
+function ClosingRemarks(): JSX.Element {
   const { remarks, film } = showing.value!;
   return (
     <div class="next">
@@ -138,7 +138,7 @@ function End(): JSX.Element {
         Nothing more {isTold.value ? 'is told' : 'happens'} until {roughly(film.document.durationMs)}.
       </p>
       {remarks.map((remark) => (
-        <p key={remark}>{capital(called.value(remark))}.</p>
+        <p key={remark}>{capitalize(called.value(remark))}.</p>
       ))}
       {listed.value.length > 0 && (
         <button type="button" onClick={openNext}>
@@ -149,7 +149,7 @@ function End(): JSX.Element {
   );
 }
 
-function Beats(): JSX.Element {
+function StepList(): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const index = beatIndex.value;
   useEffect(() => {
@@ -162,14 +162,14 @@ function Beats(): JSX.Element {
   }, [index]);
   return (
     <ol class="beats" ref={list} aria-label="The story, step by step">
-      {beats.value.map(({ t, sentences: [{ text }] }, place) => (
+      {beats.value.map(({ t, sentences: [{ text }] }, stepIndex) => (
         <li key={t}>
           <button
             type="button"
-            aria-current={place === index ? 'step' : undefined}
+            aria-current={stepIndex === index ? 'step' : undefined}
             onClick={() => {
-              goTo(place);
-              // On a phone the picture is above the list.
+              goTo(stepIndex);
+              // On a phone the diagram is above the list, so scroll it into view.
               if (isPhone()) document.querySelector('.stage, .records')?.scrollIntoView();
             }}
             title={text}

@@ -1,4 +1,4 @@
-/** What is wrong with somebody's files, in place of the picture, which is of something else. */
+/** Shows errors in the user's files. It hides the diagram, which still belongs to the previous input. */
 import type { JSX } from 'preact';
 import { trouble } from './theatre.ts';
 

@@ -1,4 +1,7 @@
-/** Time as the reader has it: where they are, how fast it goes, what they see of the axis. */
+/**
+ * Playback state: current time, speed and visible timeline range. Run time is in ms; screen time is in real
+ * seconds.
+ */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { Beat } from '../beats.ts';
 import { called } from './names.ts';
@@ -10,36 +13,39 @@ export const PACES: readonly Pace[] = ['auto', 0.01, 0.1, 1, 10];
 export const now = signal(0);
 export const isPlaying = signal(false);
 export const pace = signal<Pace>('auto');
-/** The span of the axis, in ms after time zero. */
+/** The visible range of the timeline, in ms after time zero. */
 export const view = signal<readonly [number, number]>([0, 1]);
 export const isStretched = signal(false);
 
 export const isCalm = () => matchMedia('(prefers-reduced-motion:reduce)').matches;
 
-const clamp = (value: number, least: number, most: number) => Math.min(most, Math.max(least, value));
+const clamp = (value: number, min: number, max: number) => Math.min(max, Math.max(min, value));
 
-/** Moments of a run, and the seconds of the reader at which they come. */
-interface Course {
+/** A piecewise linear mapping between run time (`runMs`) and screen time (`seconds`). */
+interface TimeMapping {
   readonly moments: readonly number[];
   readonly seconds: readonly number[];
 }
 
-/** Each event gets 1.5 to 5 s, however close they are. */
-const course = computed((): Course => {
-  const moments = [
+/**
+ * The mapping for automatic speed: consecutive steps are 1.5 to about 5 s apart on screen, however close they
+ * are in the run.
+ */
+const autoMapping = computed((): TimeMapping => {
+  const runMs = [
     startAt.value,
     ...beats.value.map(({ t }) => t).filter((t) => t > startAt.value),
     endAt.value,
   ];
   const seconds = [0];
-  for (let i = 1; i < moments.length; i++) {
-    const gap = moments[i]! - moments[i - 1]!;
+  for (let i = 1; i < runMs.length; i++) {
+    const gap = runMs[i]! - runMs[i - 1]!;
     seconds.push(seconds[i - 1]! + (gap < 40 ? 1.5 : gap < 1500 ? 2 : Math.min(5.2, 2 + gap / 1500)));
   }
-  return { moments, seconds };
+  return { moments: runMs, seconds };
 });
 
-function along(from: readonly number[], to: readonly number[], value: number): number {
+function interpolate(from: readonly number[], to: readonly number[], value: number): number {
   let low = 1;
   let high = from.length - 1;
   while (low < high) {
@@ -51,17 +57,20 @@ function along(from: readonly number[], to: readonly number[], value: number): n
   return to[low - 1]! + ((value - a) * (to[low]! - to[low - 1]!)) / (b - a || 1);
 }
 
-/** By events, whatever the pace: for the stretched axis. */
-export const byEvents = (t: number) => along(course.value.moments, course.value.seconds, t);
-export const fromEvents = (s: number) => along(course.value.seconds, course.value.moments, s);
+/**
+ * Converts run time to screen time at automatic speed, whatever speed is selected. Also used for the
+ * stretched axis.
+ */
+export const byEvents = (t: number) => interpolate(autoMapping.value.moments, autoMapping.value.seconds, t);
+export const fromEvents = (s: number) => interpolate(autoMapping.value.seconds, autoMapping.value.moments, s);
 
-/** Seconds of the reader ↔ ms of the run, at the pace that is set. */
+/** Convert between run time and screen time at the selected speed. */
 export const toScreen = (t: number) => (pace.value === 'auto' ? byEvents(t) : t / 1000 / pace.value);
 export const fromScreen = (s: number) => (pace.value === 'auto' ? fromEvents(s) : s * 1000 * pace.value);
-/** How many seconds of the run go by in one of the reader. */
+/** Current playback rate, in simulated seconds per real second. */
 export const rate = computed(() => (fromScreen(toScreen(now.value) + 0.01) - now.value) / 10);
 
-const shortened = ({ t, sentences }: Beat): Beat => {
+const withShortNames = ({ t, sentences }: Beat): Beat => {
   const [first, ...others] = sentences.map((each) => ({
     ...each,
     text: called.value(each.text),
@@ -69,37 +78,37 @@ const shortened = ({ t, sentences }: Beat): Beat => {
   }));
   return { t, sentences: [first!, ...others] };
 };
-export const beats = computed((): readonly Beat[] => (showing.value?.beats ?? []).map(shortened));
-/** The last beat that has come; -1: none yet. */
+export const beats = computed((): readonly Beat[] => (showing.value?.beats ?? []).map(withShortNames));
+/** Index of the latest narration step reached; -1 before the first. */
 export const beatIndex = computed(() => beats.value.findLastIndex(({ t }) => t <= now.value + 0.02));
 
-/** Where a step ends; beyond the run: play on. */
-let until = Number.POSITIVE_INFINITY;
-let aim = -1;
-let lastFrame = 0;
+/** Run time at which playback stops after a step; infinite during normal playback. */
+let stopAt = Number.POSITIVE_INFINITY;
+let targetStepIndex = -1;
+let lastFrameAt = 0;
 
-function frame(at: number): void {
+function onFrame(at: number): void {
   if (!isPlaying.value) return;
-  const seconds = Math.min(0.05, (at - lastFrame) / 1000);
-  lastFrame = at;
-  const next = Math.min(endAt.value, until, fromScreen(toScreen(now.value) + seconds));
+  const seconds = Math.min(0.05, (at - lastFrameAt) / 1000);
+  lastFrameAt = at;
+  const next = Math.min(endAt.value, stopAt, fromScreen(toScreen(now.value) + seconds));
   batch(() => {
     now.value = next;
     keepInView();
-    if (next >= endAt.value || next >= until) isPlaying.value = false;
+    if (next >= endAt.value || next >= stopAt) isPlaying.value = false;
   });
-  requestAnimationFrame(frame);
+  requestAnimationFrame(onFrame);
 }
 
 export function play(on: boolean): void {
-  until = Number.POSITIVE_INFINITY;
-  aim = -1;
+  stopAt = Number.POSITIVE_INFINITY;
+  targetStepIndex = -1;
   if (on && now.value >= endAt.value) now.value = startAt.value;
   const starts = on && !isPlaying.value;
   isPlaying.value = on;
   if (!starts) return;
-  lastFrame = performance.now();
-  requestAnimationFrame(frame);
+  lastFrameAt = performance.now();
+  requestAnimationFrame(onFrame);
 }
 
 export function seek(t: number): void {
@@ -110,38 +119,38 @@ export function seek(t: number): void {
   });
 }
 
-/** A step lets the event happen, then stops. */
+/** Plays from just before a narration step to just after it, then pauses. */
 export function goTo(index: number): void {
   const all = beats.value;
-  const beat = all[index];
-  if (beat === undefined) return;
+  const target = all[index];
+  if (target === undefined) return;
   const [before, after] = [all[index - 1]?.t ?? startAt.value, all[index + 1]?.t ?? endAt.value];
-  const end = Math.min(fromScreen(toScreen(beat.t) + 0.8), (beat.t + after * 2) / 3);
+  const end = Math.min(fromScreen(toScreen(target.t) + 0.8), (target.t + after * 2) / 3);
   if (isCalm()) {
     seek(end);
     return;
   }
-  seek(Math.max(fromScreen(toScreen(beat.t) - 0.7), (before + beat.t) / 2));
+  seek(Math.max(fromScreen(toScreen(target.t) - 0.7), (before + target.t) / 2));
   play(true);
-  until = end;
-  aim = index;
+  stopAt = end;
+  targetStepIndex = index;
 }
 
-export function step(by: 1 | -1): void {
-  const from = isPlaying.value && aim >= 0 ? aim : beatIndex.value;
-  goTo(Math.max(0, from + by));
+export function step(direction: 1 | -1): void {
+  const from = isPlaying.value && targetStepIndex >= 0 ? targetStepIndex : beatIndex.value;
+  goTo(Math.max(0, from + direction));
 }
 
-/** By so many seconds of the reader. */
+/** Moves the playhead by `seconds` of screen time. */
 export function nudge(seconds: number): void {
   seek(fromScreen(toScreen(now.value) + seconds));
 }
 
-export function changePace(by: 1 | -1): void {
-  pace.value = PACES[clamp(PACES.indexOf(pace.value) + by, 0, PACES.length - 1)]!;
+export function changePace(direction: 1 | -1): void {
+  pace.value = PACES[clamp(PACES.indexOf(pace.value) + direction, 0, PACES.length - 1)]!;
 }
 
-/** A window that time has left turns its page. */
+/** Scrolls the timeline when the playhead leaves the visible range. */
 function keepInView(): void {
   const [from, to] = view.value;
   if (now.value >= from && now.value <= to) return;
@@ -150,7 +159,7 @@ function keepInView(): void {
   view.value = [left, left + width];
 }
 
-/** What a change comes to may lie beyond the window. */
+/** Widens the visible range when the changed run's failover ends beyond it. */
 export function followOutcomes(): void {
   effect(() => {
     const switchAt = altered.value?.phases?.switchAt ?? Number.NEGATIVE_INFINITY;
@@ -159,11 +168,11 @@ export function followOutcomes(): void {
   });
 }
 
-const NARROWEST_MS = 20;
+const MIN_RANGE_MS = 20;
 
-export function zoom(by: number, middle = now.value): void {
+export function zoom(factor: number, middle = now.value): void {
   const [from, to] = view.value;
-  const [left, right] = [middle - (middle - from) * by, middle + (to - middle) * by];
-  if (right - left < NARROWEST_MS) return;
+  const [left, right] = [middle - (middle - from) * factor, middle + (to - middle) * factor];
+  if (right - left < MIN_RANGE_MS) return;
   view.value = [Math.max(startAt.value, left), Math.min(endAt.value, right)];
 }

@@ -1,12 +1,15 @@
-/** Files that somebody drops onto the page, or chooses: they are read there, and go nowhere. */
+/**
+ * Opens files that the user drops on the page or picks in a dialog. They are read in the browser and never
+ * uploaded.
+ */
 import { present } from './exhibits.ts';
 import { loadFiles } from './keeping.ts';
 import { trouble } from './theatre.ts';
 
-type Found = [path: string, file: File];
+type FileWithPath = [path: string, file: File];
 
-/** A dropped folder tells its files in portions. */
-async function filesIn(entry: FileSystemEntry): Promise<Found[]> {
+/** Lists the files of an entry recursively. `readEntries` returns a folder's contents in batches. */
+async function filesIn(entry: FileSystemEntry): Promise<FileWithPath[]> {
   const path = entry.fullPath.replace(/^\//, '');
   if (entry.isFile)
     return new Promise((resolve, reject) => {
@@ -15,32 +18,32 @@ async function filesIn(entry: FileSystemEntry): Promise<Found[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const entries: FileSystemEntry[] = [];
   for (;;) {
-    const more = await new Promise<FileSystemEntry[]>((resolve, reject) => {
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
       reader.readEntries(resolve, reject);
     });
-    if (more.length === 0) break;
-    entries.push(...more);
+    if (batch.length === 0) break;
+    entries.push(...batch);
   }
   return (await Promise.all(entries.map(filesIn))).flat();
 }
 
-/** What a program drops may have no place on a disk. */
-function filesOf(item: DataTransferItem): Promise<Found[]> {
+/** Items dropped by a script may have no file system entry. */
+function filesOf(item: DataTransferItem): Promise<FileWithPath[]> {
   const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
   if (entry !== null) return filesIn(entry);
   return Promise.resolve(file === null ? [] : [[file.name, file]]);
 }
 
-async function show(found: readonly Found[]): Promise<void> {
-  if (found.length === 0) return;
+async function loadAndShow(files: readonly FileWithPath[]): Promise<void> {
+  if (files.length === 0) return;
   try {
-    const contents = found.map(
+    const contents = files.map(
       async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const,
     );
     const { read } = await loadFiles();
-    const exhibit = read(new Map(await Promise.all(contents)));
-    if (typeof exhibit === 'string') trouble.value = exhibit;
-    else await present(exhibit);
+    const input = read(new Map(await Promise.all(contents)));
+    if (typeof input === 'string') trouble.value = input;
+    else await present(input);
   } catch (error) {
     trouble.value = error instanceof Error ? error.message : String(error);
   }
@@ -51,7 +54,7 @@ export function takeDrops(): void {
   addEventListener('drop', (event) => {
     event.preventDefault();
     const items = [...(event.dataTransfer?.items ?? [])];
-    void Promise.all(items.map(filesOf)).then((found) => show(found.flat()));
+    void Promise.all(items.map(filesOf)).then((files) => loadAndShow(files.flat()));
   });
 }
 
@@ -61,7 +64,7 @@ export function chooseFiles(): void {
   input.multiple = true;
   input.onchange = () => {
     const chosen = [...(input.files ?? [])];
-    void show(chosen.map((file) => [file.webkitRelativePath || file.name, file]));
+    void loadAndShow(chosen.map((file) => [file.webkitRelativePath || file.name, file]));
   };
   input.click();
 }

@@ -1,4 +1,7 @@
-/** Exhibits come in scripts of their own, which load from `file://` too; or in a link. */
+/**
+ * Loads and shows lab inputs. They come from a share link or from separate scripts, which also load from
+ * `file://`.
+ */
 
 import { fromPlainText } from '../../../util/text/plainText.ts';
 import type { LabInput, Listed, ListedKind } from '../exhibit.ts';
@@ -8,54 +11,59 @@ import { seek, view } from './clock.ts';
 import { loadScript } from './loadScript.ts';
 import { endAt, listed, listedKind, open, showing, startAt, trouble } from './theatre.ts';
 
-/** What such a script calls. */
+/**
+ * The global `sentinelsimLab`, which the scripts from `inputScript` and `inputListScript` call by these
+ * method names.
+ */
 export interface Stage {
-  list(all: readonly Listed[], kind: ListedKind): void;
+  list(entries: readonly Listed[], kind: ListedKind): void;
   exhibit(text: string): void;
 }
 
-let take: (text: string) => void = () => {};
+let onInputText: (text: string) => void = () => {};
 
 export function awaitExhibits(): void {
-  const stage: Stage = {
-    list(all, kind) {
-      listed.value = all;
+  const lab: Stage = {
+    list(entries, kind) {
+      listed.value = entries;
       listedKind.value = kind;
     },
-    exhibit: (text) => take(text),
+    exhibit: (text) => onInputText(text),
   };
-  (globalThis as unknown as { sentinelsimLab: Stage }).sentinelsimLab = stage;
+  (globalThis as unknown as { sentinelsimLab: Stage }).sentinelsimLab = lab;
 }
 
 async function load(file: string): Promise<LabInput> {
   let text = '';
-  take = (given) => {
-    text = given;
+  onInputText = (received) => {
+    text = received;
   };
   await loadScript(file);
   return fromPlainText<LabInput>(text);
 }
 
-export async function present(exhibit: LabInput): Promise<void> {
-  await open(exhibit, () => {
-    view.value = exhibit.view ?? firstView();
-    seek(exhibit.at ?? openingOf(showing.value!));
+export async function present(input: LabInput): Promise<void> {
+  await open(input, () => {
+    view.value = input.view ?? initialRange();
+    seek(input.at ?? openingOf(showing.value!));
   });
-  document.title = `${exhibit.title} · sentinelsim lab`;
+  document.title = `${input.title} · sentinelsim lab`;
 }
 
-/** The first failover, so large that it can be read; without one the whole run. */
-function firstView(): readonly [number, number] {
+/**
+ * Returns the initial timeline range: the first failover with some margin, or the whole run if there is none.
+ */
+function initialRange(): readonly [number, number] {
   const { phases = null } = showing.value ?? {};
   if (phases === null || phases.switchAt === null) return [startAt.value, endAt.value];
-  const took = phases.switchAt - phases.startAt;
-  return [phases.startAt - took * 0.1, Math.min(endAt.value, phases.switchAt + took * 0.35)];
+  const durationMs = phases.switchAt - phases.startAt;
+  return [phases.startAt - durationMs * 0.1, Math.min(endAt.value, phases.switchAt + durationMs * 0.35)];
 }
 
 export async function showExhibit(file: string): Promise<void> {
   try {
     await present(await load(file));
-    // Whoever reads by ear begins with the question.
+    // Focus the title, so that screen readers start there.
     document.querySelector('h1')!.focus();
   } catch (error) {
     trouble.value = error instanceof Error ? error.message : String(error);
@@ -65,19 +73,21 @@ export async function showExhibit(file: string): Promise<void> {
 const BROKEN_LINK =
   'error: the link holds no run\n  expected  all of it, from # on: mail programs and chats cut long links off\n  try       ask for the scenario as a file';
 
-/** What the address asks for, else what the page was made with. */
+/**
+ * Shows the input in the URL fragment, or else the one in `start.js`, then loads the list of lessons or runs.
+ */
 export async function showFirst(): Promise<void> {
   const first = load('start.js');
-  let broken = '';
+  let loadError = '';
   const linked = await readLink(location.hash).catch(() => {
-    broken = BROKEN_LINK;
+    loadError = BROKEN_LINK;
     return null;
   });
   if (linked === null)
     await first.then(present, (error: Error) => {
-      broken = error.message;
+      loadError = error.message;
     });
   else await present(linked);
-  if (broken !== '') trouble.value = broken;
+  if (loadError !== '') trouble.value = loadError;
   await loadScript('lessons.js');
 }

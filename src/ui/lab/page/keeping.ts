@@ -1,4 +1,4 @@
-/** Taking a run away: a link that holds all of it, or a scenario file. */
+/** Exports the current run as a share link, a scenario file or a run result. */
 import { plainText } from '../../../util/text/plainText.ts';
 import type { LabInput } from '../exhibit.ts';
 import type { Files } from '../files.ts';
@@ -9,8 +9,8 @@ import { loadScript } from './loadScript.ts';
 import { changes, exhibit, notice, prepared, seed, showing, shownRun } from './theatre.ts';
 
 export async function linkToThis(): Promise<void> {
-  const own: LabInput = { ...exhibit.value!, seed: seed.value, changes: changes.value, at: now.value };
-  history.replaceState(null, '', await linkText(own));
+  const input: LabInput = { ...exhibit.value!, seed: seed.value, changes: changes.value, at: now.value };
+  history.replaceState(null, '', await linkText(input));
   await navigator.clipboard?.writeText(location.href).then(
     () => {
       notice.value = 'The link is copied.';
@@ -21,17 +21,17 @@ export async function linkToThis(): Promise<void> {
   );
 }
 
-/** The readers and writers of files are as large as the page. */
-let files: Promise<Files> | null = null;
+/** Loaded on demand, because the code that reads and writes files is as large as the page itself. */
+let fileSupport: Promise<Files> | null = null;
 
 export function loadFiles(): Promise<Files> {
-  files ??= loadScript('files.js').then(
+  fileSupport ??= loadScript('files.js').then(
     () => (globalThis as unknown as { sentinelsimFiles: Files }).sentinelsimFiles,
   );
-  return files;
+  return fileSupport;
 }
 
-function save(text: string, type: string, name: string): void {
+function download(text: string, type: string, name: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([text], { type }));
   link.download = name;
@@ -39,7 +39,7 @@ function save(text: string, type: string, name: string): void {
   URL.revokeObjectURL(link.href);
 }
 
-/** The scenario with its changes, as a file has it. */
+/** Returns the scenario file, including the user's changes. */
 export async function scenarioFile(): Promise<{ readonly name: string; readonly text: string }> {
   const { scenarioText } = await loadFiles();
   const run = prepared.value!;
@@ -48,13 +48,13 @@ export async function scenarioFile(): Promise<{ readonly name: string; readonly 
 
 export async function saveScenario(): Promise<void> {
   const { name, text } = await scenarioFile();
-  save(text, 'text/yaml', name);
+  download(text, 'text/yaml', name);
 }
 
-/** What `sentinelsim run --json` prints. */
+/** Downloads the run result, as `sentinelsim run --json` prints it. */
 export function saveDocument(): void {
   const { document: run } = showing.value!.film;
-  const played = shownRun.value;
-  const text = played === null ? JSON.stringify(run) : documentText(run, plainText(played));
-  save(`${text}\n`, 'application/json', `${run.scenario}.json`);
+  const simulated = shownRun.value;
+  const text = simulated === null ? JSON.stringify(run) : documentText(run, plainText(simulated));
+  download(`${text}\n`, 'application/json', `${run.scenario}.json`);
 }

@@ -1,13 +1,13 @@
-/** Everything can be done from the keyboard. */
+/** The lab's keyboard shortcuts. */
 import { changePace, isPlaying, isStretched, nudge, play, seek, step, view, zoom } from './clock.ts';
 import { openKeys, openList } from './menus.tsx';
 import { close, opened } from './Popover.tsx';
 import { altered, changes, endAt, otherLuck, seed, showsOriginal, startAt, undo } from './theatre.ts';
 import { enlarge, isDark, isLarge } from './theme.ts';
 
-const at = (id: string) => document.getElementById(id) ?? document.body;
+const elementById = (id: string) => document.getElementById(id) ?? document.body;
 
-const DEEDS: Readonly<Record<string, () => void>> = {
+const SHORTCUTS: Readonly<Record<string, () => void>> = {
   ' ': () => play(!isPlaying.value),
   ArrowRight: () => step(1),
   ArrowLeft: () => step(-1),
@@ -31,12 +31,12 @@ const DEEDS: Readonly<Record<string, () => void>> = {
     if (changes.value.length > 0) void undo();
   },
   n: () => void otherLuck(seed.value + 1),
-  l: () => openList(at('list')),
+  l: () => openList(elementById('list')),
   d: () => {
     isDark.value = !isDark.value;
   },
   f: () => enlarge(!isLarge.value),
-  '?': () => openKeys(at('keys')),
+  '?': () => openKeys(elementById('keys')),
   Home: () => seek(startAt.value),
   End: () => seek(endAt.value),
 };
@@ -45,14 +45,14 @@ export function listenToKeys(): void {
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape') close();
     if (opened.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
-    // Space presses a button that the keyboard has reached, and plays after a click.
+    // Space activates a button that was focused by keyboard. After a mouse click it toggles playback instead.
     if (event.key === ' ' && event.target instanceof HTMLButtonElement) {
       if (event.target.matches(':focus-visible')) return;
       event.target.blur();
     }
-    const deed = DEEDS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
-    if (deed === undefined) return;
+    const handler = SHORTCUTS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+    if (handler === undefined) return;
     event.preventDefault();
-    deed();
+    handler();
   });
 }

@@ -1,4 +1,7 @@
-/** The run along the axis of time, as spans: faults, masters, opinions, writes, and where the time goes. */
+/**
+ * Builds the timeline's data from a trace: action markers, and lanes for masters, Sentinel states, writes and
+ * failover phases.
+ */
 
 import type { Opinion, Trace } from '../../../analysis/trace/film.ts';
 import type { ServerShot } from '../../../analysis/trace/shots.ts';
@@ -17,9 +20,9 @@ export interface Span {
     | 'good soft'
     | 'bad'
     | 'bad hatched'
-    /** Grows from nothing. */
+    /** A triangle that grows from zero height. */
     | 'wedge'
-    /** A line with two ends. */
+    /** A line with a tick at each end. */
     | 'gap'
     | 'gone'
     | 'grey'
@@ -40,22 +43,25 @@ export interface Mark {
 }
 
 export function marksOf({ actions }: Pick<Trace['document'], 'actions'>): Mark[] {
-  return actions.map((action) => ({ t: action.t, text: markText(action) }));
+  return actions.map((action) => ({ t: action.t, text: markerText(action) }));
 }
 
-function markText(action: RunAction): string {
-  const words = action.args.flat().map(String);
-  if (action.do === 'command') return words.join(' ');
+function markerText(action: RunAction): string {
+  const args = action.args.flat().map(String);
+  if (action.do === 'command') return args.join(' ');
   const [happens] = (meaningOf(action)?.happens ?? action.do).split(/[:,]/);
-  return `${list(words.filter((word) => !/^\d/.test(word)))} ${happens}`;
+  return `${list(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
 }
 
-/** From each entry of a track to the next, or to the end. */
-function pieces<Shot>(track: readonly { readonly t: number; readonly shot: Shot }[], end: number) {
-  return track.map(({ t, shot }, index) => ({ from: t, to: track[index + 1]?.t ?? end, shot }));
+/** Converts a track to intervals. Each lasts until the next entry, and the last one until `end`. */
+function toIntervals<Snapshot>(
+  track: readonly { readonly t: number; readonly snapshot: Snapshot }[],
+  end: number,
+) {
+  return track.map(({ t, snapshot }, index) => ({ from: t, to: track[index + 1]?.t ?? end, snapshot }));
 }
 
-function joined(spans: readonly Span[]): Span[] {
+function mergeAdjacent(spans: readonly Span[]): Span[] {
   const result: Span[] = [];
   for (const each of spans) {
     const last = result.at(-1);
@@ -67,25 +73,26 @@ function joined(spans: readonly Span[]): Span[] {
 }
 
 function masterLanes({ servers, document }: Trace): Lane[] {
-  const isMaster = ({ life, role }: ServerShot) => life !== 'down' && life !== 'booting' && role === 'master';
+  const isMaster = ({ status, role }: ServerShot) =>
+    status !== 'down' && status !== 'booting' && role === 'master';
   const all = Object.entries(servers).flatMap(([name, track]) => {
-    const spans = pieces(track, document.durationMs).flatMap(({ from, to, shot }): Span[] => {
-      if (!isMaster(shot)) return [];
-      if (shot.refuses !== null || shot.life === 'stopped')
+    const spans = toIntervals(track, document.durationMs).flatMap(({ from, to, snapshot }): Span[] => {
+      if (!isMaster(snapshot)) return [];
+      if (snapshot.refuses !== null || snapshot.status === 'stopped')
         return [
           {
             from,
             to,
             look: 'good hatched',
-            text: `${name} ${shot.life === 'stopped' ? 'hangs' : 'refuses writes'}`,
+            text: `${name} ${snapshot.status === 'stopped' ? 'hangs' : 'refuses writes'}`,
           },
         ];
-      return [{ from, to, look: shot.isolation === 0 ? 'good' : 'bad', text: name }];
+      return [{ from, to, look: snapshot.isolation === 0 ? 'good' : 'bad', text: name }];
     });
-    return spans.length === 0 ? [] : [joined(spans)];
+    return spans.length === 0 ? [] : [mergeAdjacent(spans)];
   });
   all.sort((a, b) => a[0]!.from - b[0]!.from);
-  // Masters that follow each other share a lane.
+  // Masters that do not overlap in time share a lane.
   const lanes: Span[][] = [];
   for (const spans of all) {
     const free = lanes.find((lane) => !lane.some((a) => spans.some((b) => a.from < b.to && b.from < a.to)));
@@ -95,25 +102,26 @@ function masterLanes({ servers, document }: Trace): Lane[] {
   return lanes.map((spans, index) => ({ label: index === 0 ? 'Master' : '', kind: 'master', spans }));
 }
 
-function opinionSpans({ track, silences }: Opinion, end: number): Span[] {
-  const states = pieces(track, end);
-  const held = states.flatMap(({ from, to, shot }): Span[] => {
-    if (shot === null) return [{ from, to, look: 'gone', text: '' }];
-    if (!shot.sdown) return [];
-    return [{ from, to, look: shot.odown ? 'bad' : 'bad hatched', text: '' }];
+function sentinelSpans({ track, silences }: Opinion, end: number): Span[] {
+  const states = toIntervals(track, end);
+  const downSpans = states.flatMap(({ from, to, snapshot }): Span[] => {
+    if (snapshot === null) return [{ from, to, look: 'gone', text: '' }];
+    if (!snapshot.sdown) return [];
+    return [{ from, to, look: snapshot.odown ? 'bad' : 'bad hatched', text: '' }];
   });
   const wedges = silences.flatMap(([from, to]): Span[] => {
-    const held = states.find(({ from: at, shot }) => shot?.sdown && at >= from && at <= to)?.from ?? to;
-    return [{ from, to: held, look: 'wedge', text: '' }];
+    const sdownAt =
+      states.find(({ from: at, snapshot }) => snapshot?.sdown && at >= from && at <= to)?.from ?? to;
+    return [{ from, to: sdownAt, look: 'wedge', text: '' }];
   });
-  return [...wedges, ...joined(held)];
+  return [...wedges, ...mergeAdjacent(downSpans)];
 }
 
-function opinionLanes({ sentinels, document }: Trace, master: string): Lane[] {
-  return Object.entries(sentinels).map(([name, opinions], index) => ({
+function sentinelLanes({ sentinels, document }: Trace, master: string): Lane[] {
+  return Object.entries(sentinels).map(([name, histories], index) => ({
     label: index === 0 ? `Opinion of ${name}` : name,
     kind: 'opinion',
-    spans: opinions[master] === undefined ? [] : opinionSpans(opinions[master], document.durationMs),
+    spans: histories[master] === undefined ? [] : sentinelSpans(histories[master], document.durationMs),
   }));
 }
 
@@ -150,7 +158,7 @@ function phaseSpans({ phases }: Showing): Span[] {
   });
 }
 
-/** One lane for each client; `lookOf` says how a span looks there. */
+/** Returns one lane of writes per client. `lookOf` chooses the style of each span. */
 export function writesLanes(
   { clients, durationMs }: Pick<Trace['document'], 'clients' | 'durationMs'>,
   startAt: number,
@@ -164,15 +172,17 @@ export function writesLanes(
   }));
 }
 
-export function lanesOf(showing: Showing, original: Showing | null, master: string, startAt: number): Lane[] {
-  const { film } = showing;
-  const before = original?.film.document ?? { clients: [], durationMs: 0 };
-  const spent = phaseSpans(showing);
+export function lanesOf(runView: Showing, original: Showing | null, master: string, startAt: number): Lane[] {
+  const { film: trace } = runView;
+  const originalDocument = original?.film.document ?? { clients: [], durationMs: 0 };
+  const phases = phaseSpans(runView);
   return [
-    ...masterLanes(film),
-    ...opinionLanes(film, master),
-    ...writesLanes(film.document, startAt, 'Writes', ({ look }) => look),
-    ...writesLanes(before, startAt, 'Originally', ({ look }) => (look === 'gap' ? 'grey gap' : 'grey')),
-    ...(spent.length === 0 ? [] : [{ label: 'Time goes to', kind: 'phases', spans: spent } as const]),
+    ...masterLanes(trace),
+    ...sentinelLanes(trace, master),
+    ...writesLanes(trace.document, startAt, 'Writes', ({ look }) => look),
+    ...writesLanes(originalDocument, startAt, 'Originally', ({ look }) =>
+      look === 'gap' ? 'grey gap' : 'grey',
+    ),
+    ...(phases.length === 0 ? [] : [{ label: 'Time goes to', kind: 'phases', spans: phases } as const]),
   ];
 }

@@ -1,11 +1,11 @@
-/** Within a report the page's other files are already there. */
-const within = globalThis as unknown as { readonly sentinelsimScripts?: Readonly<Record<string, string>> };
+/** When the lab is embedded in a report, its other scripts are already in the global `sentinelsimScripts`. */
+const embedded = globalThis as unknown as { readonly sentinelsimScripts?: Readonly<Record<string, string>> };
 
-/** Runs another file of the page: unlike data, scripts load from `file://` too. */
+/** Loads and runs one of the lab's scripts. A script element works from `file://`, where `fetch` does not. */
 export function loadScript(file: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const script = document.createElement('script');
-    const text = within.sentinelsimScripts?.[file];
+    const text = embedded.sentinelsimScripts?.[file];
     if (text !== undefined) {
       script.text = text;
       document.head.append(script);

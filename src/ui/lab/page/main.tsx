@@ -1,4 +1,4 @@
-/** The page. The same script plays the runs, where it is started as a worker. */
+/** Entry point of the lab page. The same script also runs as the Web Worker that simulates. */
 import { type JSX, render } from 'preact';
 import { Ask } from './Ask.tsx';
 import { Controls } from './Controls.tsx';
@@ -62,7 +62,7 @@ function openPage(script: string): void {
   listenToKeys();
   takeDrops();
   followOutcomes();
-  // What is asked for first comes while the frame is drawn.
+  // Start loading the first input while the empty page renders.
   void showFirst();
   render(<Page />, document.getElementById('page')!);
 }

@@ -1,4 +1,7 @@
-/** Menus that belong to no node: what there is to choose from, values, keys, the file of what was changed. */
+/**
+ * The page's menus, except the node menu: parameter values, list of lessons or runs, keyboard shortcuts,
+ * share and export.
+ */
 import type { JSX } from 'preact';
 import { changeWords } from '../changes.ts';
 import { choicesOf, DIALS, type DialName } from '../dials.ts';
@@ -18,16 +21,16 @@ import {
   seed,
 } from './theatre.ts';
 
-export function openDialMenu(name: DialName, beside: Element): void {
+export function openDialMenu(name: DialName, anchor: Element): void {
   const { label, text } = DIALS[name];
-  const own = exhibit.value!.prepared!.scenario;
+  const originalScenario = exhibit.value!.prepared!.scenario;
   const value = DIALS[name].read(prepared.value!.scenario);
-  open(beside, label, () =>
-    choicesOf(name, own).map((choice) => (
+  open(anchor, label, () =>
+    choicesOf(name, originalScenario).map((choice) => (
       <Item
         key={choice}
         label={text(choice)}
-        note={choice === DIALS[name].read(own) ? 'as it was' : ''}
+        note={choice === DIALS[name].read(originalScenario) ? 'as it was' : ''}
         isChosen={choice === value}
         pick={() => void change({ kind: 'value', dial: name, value: choice })}
       />
@@ -35,8 +38,8 @@ export function openDialMenu(name: DialName, beside: Element): void {
   );
 }
 
-export function openList(beside: Element): void {
-  open(beside, `${listedKind.value}s`, () =>
+export function openList(anchor: Element): void {
+  open(anchor, `${listedKind.value}s`, () =>
     listed.value.map(({ file, title }, index) => (
       <Item
         key={file}
@@ -50,8 +53,8 @@ export function openList(beside: Element): void {
 }
 
 export function openNext(): void {
-  const place = listed.value.findIndex(({ title }) => title === exhibit.value?.title);
-  const next = listed.value[(place + 1) % listed.value.length];
+  const index = listed.value.findIndex(({ title }) => title === exhibit.value?.title);
+  const next = listed.value[(index + 1) % listed.value.length];
   if (next !== undefined) void showExhibit(next.file);
 }
 
@@ -71,8 +74,8 @@ export const KEYS: readonly (readonly [string, string])[] = [
   ['Enter', 'on a node: ask, and change the past'],
 ];
 
-export function openKeys(beside: Element): void {
-  open(beside, 'Keys', () => (
+export function openKeys(anchor: Element): void {
+  open(anchor, 'Keys', () => (
     <dl class="keys">
       {KEYS.map(([key, meaning]) => (
         <div key={key}>
@@ -86,8 +89,8 @@ export function openKeys(beside: Element): void {
   ));
 }
 
-export function openKeepMenu(beside: Element): void {
-  open(beside, 'This run', () => <Keep />);
+export function openKeepMenu(anchor: Element): void {
+  open(anchor, 'This run', () => <ExportMenu />);
 }
 
 async function showScenario(): Promise<void> {
@@ -95,7 +98,7 @@ async function showScenario(): Promise<void> {
   open(document.getElementById('keep')!, name, () => <pre>{text}</pre>);
 }
 
-function Keep(): JSX.Element {
+function ExportMenu(): JSX.Element {
   return (
     <>
       {changes.value.length > 0 && (

@@ -1,7 +1,8 @@
 /**
- * Messages on their way: a picture of time and pace alone, so that going back plays them back. On the screen each takes as long as it
- * takes an eye, whatever the pace. Orders, votes and news arrive when they do, so that nobody changes before being told; to be seen at
- * all they leave early, but not before what they follow from.
+ * Animates messages in flight. A frame depends only on time and speed, so seeking backwards plays messages in
+ * reverse. Every message stays on screen long enough to follow, at any speed. REPLICAOF, votes and new-master
+ * hellos arrive at their real time, so that no node appears to change before its message arrives. To be
+ * visible they leave early, but never before the narration step that caused them.
  */
 
 import { MESSAGE_KINDS, type MessageKind } from '../../../analysis/trace/messageKinds.ts';
@@ -25,16 +26,19 @@ export interface Dot {
 
 export interface MessagePicture {
   readonly dots: readonly Dot[];
-  /** Ways that messages are on, and how much each matters. */
+  /** The routes that carry a message, each with the opacity of its line. */
   readonly ways: ReadonlyMap<Way, number>;
 }
 
-const USUAL_S = 0.9;
-const TELLING_S = 1.6;
-/** Of one kind between the same two, one begins this often at most: more are a blur. */
-const EVERY_S = 0.3;
+const TRAVEL_SEC = 0.9;
+const LABELLED_TRAVEL_SEC = 1.6;
+/**
+ * At most one message per kind, sender and recipient is drawn in this interval of screen time; more would
+ * blur.
+ */
+const MIN_INTERVAL_SEC = 0.3;
 
-const LOOKS: Readonly<Record<MessageKind, { readonly radius: number; readonly hue: Hue }>> = {
+const DOT_STYLES: Readonly<Record<MessageKind, { readonly radius: number; readonly hue: Hue }>> = {
   ping: { radius: 2.8, hue: 'muted' },
   info: { radius: 2.8, hue: 'muted' },
   hello: { radius: 2.4, hue: 'muted' },
@@ -49,7 +53,7 @@ const LOOKS: Readonly<Record<MessageKind, { readonly radius: number; readonly hu
   other: { radius: 2.2, hue: 'muted' },
 };
 
-function firstFrom(sentAt: Float64Array, t: number): number {
+function firstRowFrom(sentAt: Float64Array, t: number): number {
   let low = 0;
   let high = sentAt.length;
   while (low < high) {
@@ -60,16 +64,18 @@ function firstFrom(sentAt: Float64Array, t: number): number {
   return low;
 }
 
-/** The beat before a moment: nothing is ordered before it. */
-function reasonBefore(t: number): number {
-  return beats.value.findLast((beat) => beat.t < t - 0.5)?.t ?? startAt.value;
+/** Returns the time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
+function previousStepTime(t: number): number {
+  return beats.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
 }
 
-/** Kinds that only matter when they decide something are left out above this pace. */
-const BACKGROUND: ReadonlySet<MessageKind> = new Set(['hello', 'ack', 'other']);
-const BACKGROUND_RATE = 0.1;
+/**
+ * Unless they have a label, messages of these kinds are hidden at playback rates above `BACKGROUND_MAX_RATE`.
+ */
+const BACKGROUND_KINDS: ReadonlySet<MessageKind> = new Set(['hello', 'ack', 'other']);
+const BACKGROUND_MAX_RATE = 0.1;
 
-function rowsBefore({ from, to, kind }: MessageTable): Int32Array {
+function previousSimilarRows({ from, to, kind }: MessageTable): Int32Array {
   const last = new Map<number, number>();
   return Int32Array.from(from, (sender, row) => {
     const key = (sender * 256 + to[row]!) * 256 + kind[row]!;
@@ -83,108 +89,115 @@ export class Messenger {
   readonly #table: MessageTable;
   readonly #clients: readonly RunClient[];
   readonly #layout: Layout;
-  readonly #ways = new Map<number, Way | null>();
-  /** Row → the one before it of the same kind between the same two; -1: none. */
-  readonly #before: Int32Array;
+  readonly #routes = new Map<number, Way | null>();
+  /** For each row, the previous row with the same kind, sender and recipient; -1 if there is none. */
+  readonly #previousRows: Int32Array;
 
   constructor(table: MessageTable, clients: readonly RunClient[], layout: Layout) {
     this.#table = table;
     this.#clients = clients;
     this.#layout = layout;
-    this.#before = rowsBefore(table);
+    this.#previousRows = previousSimilarRows(table);
   }
 
   #isBackground(row: number): boolean {
-    return rate.value > BACKGROUND_RATE && BACKGROUND.has(MESSAGE_KINDS[this.#table.kind[row]!]!);
+    return rate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(MESSAGE_KINDS[this.#table.kind[row]!]!);
   }
 
-  /** By time and pace alone, so that the same ones are left out in every frame. */
+  /**
+   * Whether to skip a message that follows a similar one too closely. Depends only on time and speed, so
+   * frames agree.
+   */
   #isCrowded(row: number): boolean {
-    const before = this.#before[row]!;
+    const before = this.#previousRows[row]!;
     if (before < 0) return false;
     const { sentAt } = this.#table;
-    const slot = (each: number) => Math.floor(toScreen(sentAt[each]!) / EVERY_S);
+    const slot = (each: number) => Math.floor(toScreen(sentAt[each]!) / MIN_INTERVAL_SEC);
     return slot(row) === slot(before);
   }
 
-  #way(from: number, to: number): Way | null {
+  #route(from: number, to: number): Way | null {
     const key = from * 256 + to;
-    let way = this.#ways.get(key);
-    if (way === undefined) {
+    let route = this.#routes.get(key);
+    if (route === undefined) {
       const { names } = this.#table;
       const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
-      way = a === undefined || b === undefined || a === b ? null : wayBetween(a, b, this.#layout);
-      this.#ways.set(key, way);
+      route = a === undefined || b === undefined || a === b ? null : wayBetween(a, b, this.#layout);
+      this.#routes.set(key, route);
     }
-    return way;
+    return route;
   }
 
   picture(now: number): MessagePicture {
     const { sentAt, notes } = this.#table;
     const at = toScreen(now);
-    const first = firstFrom(sentAt, fromScreen(at - TELLING_S - 0.1));
-    const last = firstFrom(sentAt, fromScreen(at + TELLING_S / 2 + 0.05));
+    const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
+    const last = firstRowFrom(sentAt, fromScreen(at + LABELLED_TRAVEL_SEC / 2 + 0.05));
     const dots: Dot[] = [];
-    const ways = new Map<Way, number>();
+    const routes = new Map<Way, number>();
     for (let row = first; row < last; row++) {
-      const isTelling = notes.has(row);
-      if (!isTelling && (this.#isCrowded(row) || this.#isBackground(row))) continue;
-      const found = this.#dot(row, at, isTelling);
+      const isLabelled = notes.has(row);
+      if (!isLabelled && (this.#isCrowded(row) || this.#isBackground(row))) continue;
+      const found = this.#dot(row, at, isLabelled);
       if (found === null) continue;
       dots.push(found.dot);
-      ways.set(found.way, Math.max(ways.get(found.way) ?? 0, isTelling ? 0.5 : 0.16));
+      routes.set(found.way, Math.max(routes.get(found.way) ?? 0, isLabelled ? 0.5 : 0.16));
     }
-    return { dots, ways };
+    return { dots, ways: routes };
   }
 
-  #dot(row: number, at: number, isTelling: boolean): { readonly dot: Dot; readonly way: Way } | null {
+  #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Way } | null {
     const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes } = this.#table;
     if (to[row] === NOBODY) return null;
-    const way = this.#way(from[row]!, to[row]!);
-    if (way === null) return null;
+    const route = this.#route(from[row]!, to[row]!);
+    if (route === null) return null;
     const sent = sentAt[row]!;
-    const own = MESSAGE_KINDS[kind[row]!]!;
+    const messageKind = MESSAGE_KINDS[kind[row]!]!;
     const isAnswered = answeredAfter[row]! >= 0;
     const isLost = arrivedAfter[row]! < 0;
-    const real = toScreen(sent + Math.max(0, answeredAfter[row]!, arrivedAfter[row]!)) - toScreen(sent);
+    const realSec = toScreen(sent + Math.max(0, answeredAfter[row]!, arrivedAfter[row]!)) - toScreen(sent);
     const note = notes.get(row);
-    const isOrder = isTelling && own !== 'question';
-    const least = isTelling ? TELLING_S : USUAL_S;
-    const takes = Math.max(isAnswered ? least : least / 2, real);
-    const out = isAnswered ? takes / 2 : takes;
-    // An order is there at its time: what came before it is the way out.
-    const lead = isOrder ? Math.min(out, toScreen(sent) - toScreen(reasonBefore(sent))) : 0;
-    const begins = toScreen(sent) - lead;
-    const part =
-      at < begins
+    const changesState = isLabelled && messageKind !== 'question';
+    const minSec = isLabelled ? LABELLED_TRAVEL_SEC : TRAVEL_SEC;
+    const totalSec = Math.max(isAnswered ? minSec : minSec / 2, realSec);
+    const outboundSec = isAnswered ? totalSec / 2 : totalSec;
+    // A message that changes state must arrive at its real time, so its outbound trip is shown before that
+    // time.
+    const leadSec = changesState
+      ? Math.min(outboundSec, toScreen(sent) - toScreen(previousStepTime(sent)))
+      : 0;
+    const startSec = toScreen(sent) - leadSec;
+    const progress =
+      at < startSec
         ? -1
-        : at - begins < (lead || out)
-          ? (at - begins) / (lead || out)
-          : 1 + (at - begins - (lead || out)) / out;
-    if (part < 0 || part > (isAnswered ? 2 : 1)) return null;
-    const isBack = part > 1;
-    if (isLost && isBack) return null;
-    const along = isBack ? 2 - part : part;
-    const [x, y] = pointOn(way, isLost ? along * 0.82 : along);
-    const { radius, hue } = LOOKS[own];
-    const isGone = own === 'write' && this.#isGone(from[row]!, sent);
-    const isShort = along < 0.16 || (isLost && along > 0.8) || (own === 'question' && rate.value > 0.6);
+        : at - startSec < (leadSec || outboundSec)
+          ? (at - startSec) / (leadSec || outboundSec)
+          : 1 + (at - startSec - (leadSec || outboundSec)) / outboundSec;
+    if (progress < 0 || progress > (isAnswered ? 2 : 1)) return null;
+    const isReturning = progress > 1;
+    if (isLost && isReturning) return null;
+    const fraction = isReturning ? 2 - progress : progress;
+    const [x, y] = pointOn(route, isLost ? fraction * 0.82 : fraction);
+    const { radius, hue } = DOT_STYLES[messageKind];
+    const isLostWrite = messageKind === 'write' && this.#isLostWrite(from[row]!, sent);
+    const isLabelHidden =
+      fraction < 0.16 || (isLost && fraction > 0.8) || (messageKind === 'question' && rate.value > 0.6);
     return {
-      way,
+      way: route,
       dot: {
         x,
         y,
         radius: radius * (this.#layout.isTight ? 0.85 : 1),
-        hue: isGone ? 'bad' : hue,
-        isHollow: isBack,
-        opacity: isLost ? 1 - along : 1,
-        text: note === undefined || isShort ? '' : isBack ? note.answer : note.text,
+        hue: isLostWrite ? 'bad' : hue,
+        isHollow: isReturning,
+        opacity: isLost ? 1 - fraction : 1,
+        text: note === undefined || isLabelHidden ? '' : isReturning ? note.answer : note.text,
       },
     };
   }
 
-  /** A write that is acknowledged now, and that will be gone. */
-  #isGone(client: number, t: number): boolean {
+  /** Whether a write sent at `t` falls in the period of the client's acknowledged but lost writes. */
+  #isLostWrite(client: number, t: number): boolean {
     const lost = this.#clients.find(({ name }) => name === this.#table.names[client])?.lost;
     return lost != null && lost.first !== null && t >= lost.first - 1 && t <= lost.last!;
   }

@@ -1,27 +1,30 @@
-/** Names as the page has them: what all of a deployment begin with says nothing. */
+/** Shortens node names for display by removing the prefix that all nodes of the deployment share. */
 import { computed } from '@preact/signals';
 import { prepared } from './theatre.ts';
 
-function commonStart(names: readonly string[]): string {
+function commonPrefix(names: readonly string[]): string {
   const [first = '', ...others] = names;
   let length = first.length;
   for (const name of others) while (!name.startsWith(first.slice(0, length))) length--;
   return /^.*[-_.]/.exec(first.slice(0, length))?.[0] ?? '';
 }
 
-/** Who is a master or a replica changes, and a name stays: one that were only such a word would mislead. */
+/** A name is not shortened to a bare role, which would mislead once roles change in a failover. */
 const ROLE = /^(master|primary|slave|replica|sentinel)$/i;
 
-const escaped = (text: string) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const escapeRegExp = (text: string) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** A text with such names in place of the full ones. */
+/** A function that replaces the full node names in a text with the short ones. */
 export const called = computed((): ((text: string) => string) => {
   const { redis = [], sentinels = [] } = prepared.value?.scenario.deployment ?? {};
   const names = [...redis, ...sentinels].map(({ name }) => name);
-  const start = names.length < 2 ? '' : commonStart(names);
-  const ends = names.map((name) => name.slice(start.length));
-  const rest = ends.filter((end) => !ROLE.test(end)).map(escaped);
-  if (start === '' || rest.length === 0) return (text) => text;
-  const whole = new RegExp(`(?<![\\w-])${escaped(start)}(?=(?:${rest.join('|')})(?![\\w-]))`, 'g');
-  return (text) => text.replaceAll(whole, '');
+  const prefix = names.length < 2 ? '' : commonPrefix(names);
+  const suffixes = names.map((name) => name.slice(prefix.length));
+  const shortNames = suffixes.filter((suffix) => !ROLE.test(suffix)).map(escapeRegExp);
+  if (prefix === '' || shortNames.length === 0) return (text) => text;
+  const prefixPattern = new RegExp(
+    `(?<![\\w-])${escapeRegExp(prefix)}(?=(?:${shortNames.join('|')})(?![\\w-]))`,
+    'g',
+  );
+  return (text) => text.replaceAll(prefixPattern, '');
 });

@@ -1,4 +1,6 @@
-/** What can be asked of a node, and done to it, at the moment shown. */
+/**
+ * The menu of a node: explains its current state and injects faults or commands at the current playback time.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Action } from '../../../domain/scenario/scenario.ts';
 import { moment, setting } from '../../../util/text/numbers.ts';
@@ -11,30 +13,32 @@ import { called } from './names.ts';
 import { Item, open } from './Popover.tsx';
 import { change, prepared, showing } from './theatre.ts';
 
-interface Deed {
+interface MenuAction {
   readonly label: string;
   readonly note: string;
   readonly verb: Action;
-  /** What is done to it a while later. */
+  /** A second action, applied one second later. */
   readonly afterwards?: Action;
 }
 
-const AWHILE_US = 20_000_000;
-const RESTART_US = 1_000_000;
+const FAULT_DURATION_US = 20_000_000;
+const RESTART_DELAY_US = 1_000_000;
 
-function deeds({ name, kind }: Place): Deed[] {
+function nodeActions({ name, kind }: Place): MenuAction[] {
   const target = [name];
-  const { film } = showing.value!;
-  const server = film.servers[name] === undefined ? undefined : shotAt(film.servers[name], now.value).shot;
-  const opinion = Object.values(film.sentinels[name] ?? {})[0];
+  const { film: trace } = showing.value!;
+  const server =
+    trace.servers[name] === undefined ? undefined : shotAt(trace.servers[name], now.value).snapshot;
+  const history = Object.values(trace.sentinels[name] ?? {})[0];
   const isDead =
-    server?.life === 'down' || (opinion !== undefined && shotAt(opinion.track, now.value).shot === null);
-  const cut: Deed = {
+    server?.status === 'down' ||
+    (history !== undefined && shotAt(history.track, now.value).snapshot === null);
+  const isolate: MenuAction = {
     label: 'Cut it off',
     note: 'for 20 s',
-    verb: { do: 'isolate', target, forUs: AWHILE_US },
+    verb: { do: 'isolate', target, forUs: FAULT_DURATION_US },
   };
-  if (kind === 'client') return [cut];
+  if (kind === 'client') return [isolate];
   if (isDead) return [{ label: 'Start it', note: '', verb: { do: 'start', target } }];
   return [
     { label: 'Kill it', note: 'SIGKILL', verb: { do: 'kill', target } },
@@ -45,12 +49,12 @@ function deeds({ name, kind }: Place): Deed[] {
       verb: { do: 'kill', target },
       afterwards: { do: 'start', target },
     },
-    { label: 'Freeze it', note: 'for 20 s', verb: { do: 'pause', target, forUs: AWHILE_US } },
-    cut,
+    { label: 'Freeze it', note: 'for 20 s', verb: { do: 'pause', target, forUs: FAULT_DURATION_US } },
+    isolate,
   ];
 }
 
-/** The others that it may talk to. */
+/** Returns the other servers and Sentinels. Empty for a client. */
 function peersOf({ name, kind }: Place): string[] {
   if (kind === 'client') return [];
   const { deployment } = prepared.value!.scenario;
@@ -61,13 +65,13 @@ function peersOf({ name, kind }: Place): string[] {
 
 const LATENCIES_MS = [10, 100, 500, 2000];
 
-/** What can be done to one link. */
-function linkDeeds({ name }: Place, peer: string): Deed[] {
+/** Returns the faults that can be injected on the link between two nodes. */
+function linkActions({ name }: Place, peer: string): MenuAction[] {
   const between = [[name], [peer]] as const;
   return [
-    { label: 'Cut it', note: 'for 20 s', verb: { do: 'cut', groups: between, forUs: AWHILE_US } },
+    { label: 'Cut it', note: 'for 20 s', verb: { do: 'cut', groups: between, forUs: FAULT_DURATION_US } },
     ...LATENCIES_MS.map(
-      (ms): Deed => ({
+      (ms): MenuAction => ({
         label: `Slow it down to ${setting(ms)}`,
         note: 'each way',
         verb: { do: 'network', between, conditions: { latencyUs: ms * 1000 }, forUs: null },
@@ -76,8 +80,8 @@ function linkDeeds({ name }: Place, peer: string): Deed[] {
   ];
 }
 
-function commandsFor({ name, kind }: Place): Deed[] {
-  const send = (words: readonly string[]): Deed => ({
+function commandsFor({ name, kind }: Place): MenuAction[] {
+  const send = (words: readonly string[]): MenuAction => ({
     label: words.join(' '),
     note: '',
     verb: { do: 'command', target: [name], words },
@@ -91,46 +95,48 @@ function commandsFor({ name, kind }: Place): Deed[] {
   return kind === 'server' ? [send(['DEBUG', 'SLEEP', '8'])] : [];
 }
 
-/** The last thing that `explain` says of it by now. */
+/** Returns the latest narration sentence about the node, up to the current playback time. */
 function reasonFor(name: string): { readonly t: number; readonly sentence: Sentence } | null {
   for (const { t, sentences } of beats.value.toReversed()) {
     if (t > now.value + 0.02) continue;
-    const own =
+    const match =
       sentences.find(({ node }) => node === name) ??
       sentences.find(({ text }) => new RegExp(`(?<![\\w-])${called.value(name)}(?![\\w-])`).test(text));
-    if (own !== undefined) return { t, sentence: own };
+    if (match !== undefined) return { t, sentence: match };
   }
   return null;
 }
 
-export function openNodeMenu(place: Place, beside: Element): void {
+export function openNodeMenu(place: Place, anchor: Element): void {
   const atUs = Math.round(now.value * 1000) + 1;
-  const enact = async ({ verb, afterwards }: Deed) => {
-    const later = afterwards === undefined ? [] : [{ atUs: atUs + RESTART_US, verb: afterwards }];
+  const inject = async ({ verb, afterwards }: MenuAction) => {
+    const later = afterwards === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: afterwards }];
     if (await change({ kind: 'entries', entries: [{ atUs, verb }, ...later] })) seek(atUs / 1000);
   };
-  const list = (all: readonly Deed[]) =>
-    all.map((deed) => (
-      <Item key={deed.label} label={deed.label} note={deed.note} pick={() => void enact(deed)} />
+  const renderItems = (items: readonly MenuAction[]) =>
+    items.map((item) => (
+      <Item key={item.label} label={item.label} note={item.note} pick={() => void inject(item)} />
     ));
   const from = `from ${moment(now.value)} on`;
-  const more = (label: string, title: string, content: () => ComponentChildren) => (
-    <button type="button" key={label} onClick={() => open(beside, `${title}, ${from}`, content)}>
+  const submenuButton = (label: string, title: string, content: () => ComponentChildren) => (
+    <button type="button" key={label} onClick={() => open(anchor, `${title}, ${from}`, content)}>
       {label}
     </button>
   );
   const peers = peersOf(place);
   const links = () =>
     peers.map((peer) =>
-      more(`To ${called.value(peer)} …`, `${place.name} to ${peer}`, () => list(linkDeeds(place, peer))),
+      submenuButton(`To ${called.value(peer)} …`, `${place.name} to ${peer}`, () =>
+        renderItems(linkActions(place, peer)),
+      ),
     );
   const commands = commandsFor(place);
-  open(beside, `${place.name}, ${from}`, () => (
+  open(anchor, `${place.name}, ${from}`, () => (
     <>
       <Reason name={place.name} />
-      {list(deeds(place))}
-      {peers.length > 0 && more('Cut or slow one link …', place.name, links)}
-      {commands.length > 0 && more('Send a command …', place.name, () => list(commands))}
+      {renderItems(nodeActions(place))}
+      {peers.length > 0 && submenuButton('Cut or slow one link …', place.name, links)}
+      {commands.length > 0 && submenuButton('Send a command …', place.name, () => renderItems(commands))}
       {canBeWithout(prepared.value!.scenario, place.name) && (
         <Item
           label="Take it away"

@@ -1,4 +1,7 @@
-/** Has runs played in a worker: the same script, started a second time. */
+/**
+ * Runs simulations in a Web Worker, which is a second instance of the page's script. Holds both ends of the
+ * protocol.
+ */
 
 import { filmOf, type Trace } from '../../../analysis/trace/film.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -7,41 +10,44 @@ import { Wanted } from '../shims/wanted.ts';
 import { type Showing, type Story, storyOf, toldShowing } from '../showing.ts';
 import { loadScript } from './loadScript.ts';
 
-type Order =
+type WorkerRequest =
   | { readonly number: number; readonly prepared: PreparedRun; readonly seed: number }
   | { readonly number: number; readonly told: ExplainableRun }
-  /** A script with what a run needs. */
+  /** Source code of an on-demand bundle, for the worker to evaluate. */
   | { readonly script: string };
 
-/** The film comes first, then the story, or what went wrong; or a script is wanted first. */
-type Answer = { readonly number: number } & (
+/**
+ * The worker replies with the trace (`film`) and then the analysis (`story`), with an error, or with a
+ * `script` that it needs first.
+ */
+type WorkerResponse = { readonly number: number } & (
   | { readonly script: string }
   | { readonly film: Trace }
   | { readonly story: Story }
   | { readonly error: string }
 );
 
-/** In the worker. */
+/** Handles requests inside the worker. */
 export function serveOrders(): void {
-  const { postMessage } = globalThis as unknown as { postMessage(answer: Answer): void };
-  addEventListener('message', ({ data }: MessageEvent<Order>) => {
+  const { postMessage } = globalThis as unknown as { postMessage(response: WorkerResponse): void };
+  addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     if ('script' in data) {
-      // biome-ignore lint/security/noGlobalEval: the page's own script; from `file://` a worker can load none
+      // biome-ignore lint/security/noGlobalEval: the lab's own code; under `file://` a worker cannot load scripts
       globalThis.eval(data.script);
       return;
     }
     const { number } = data;
     try {
       if ('told' in data) {
-        const { film, ...story } = toldShowing(data.told);
-        postMessage({ number, film });
+        const { film: trace, ...story } = toldShowing(data.told);
+        postMessage({ number, film: trace });
         postMessage({ number, story });
         return;
       }
       const { prepared, seed } = data;
-      const film = filmOf(prepared, seed);
-      postMessage({ number, film });
-      postMessage({ number, story: storyOf(prepared, seed, film.document) });
+      const trace = filmOf(prepared, seed);
+      postMessage({ number, film: trace });
+      postMessage({ number, story: storyOf(prepared, seed, trace.document) });
     } catch (error) {
       if (error instanceof Wanted) postMessage({ number, script: error.script });
       else postMessage({ number, error: error instanceof Error ? error.message : String(error) });
@@ -49,74 +55,84 @@ export function serveOrders(): void {
   });
 }
 
-interface Waiting {
-  readonly order: Order;
-  /** Scripts that were loaded for it. */
+interface PendingRequest {
+  readonly order: WorkerRequest;
+  /** Scripts already loaded for this request. */
   readonly brought: Set<string>;
   film: Trace | null;
-  onFilm(film: Trace): void;
-  resolve(showing: Showing): void;
+  onFilm(trace: Trace): void;
+  resolve(runView: Showing): void;
   reject(error: Error): void;
 }
 
 export class WorkerClient {
   readonly #worker: Worker;
-  readonly #waiting = new Map<number, Waiting>();
-  #number = 0;
+  readonly #pending = new Map<number, PendingRequest>();
+  #nextNumber = 0;
 
-  /** From `file://` a worker starts only from text. */
+  /** Takes the script's source text, because under `file://` a worker can only start from a blob. */
   constructor(script: string) {
     this.#worker = new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));
-    this.#worker.onmessage = ({ data }: MessageEvent<Answer>) => this.#hear(data);
+    this.#worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => this.#onResponse(data);
   }
 
-  #hear(answer: Answer): void {
-    const waiting = this.#waiting.get(answer.number)!;
-    if ('script' in answer) {
-      void this.#bring(answer.script, waiting);
+  #onResponse(response: WorkerResponse): void {
+    const pending = this.#pending.get(response.number)!;
+    if ('script' in response) {
+      void this.#supplyScript(response.script, pending);
       return;
     }
-    if ('film' in answer) {
-      waiting.film = answer.film;
-      waiting.onFilm(answer.film);
+    if ('film' in response) {
+      pending.film = response.film;
+      pending.onFilm(response.film);
       return;
     }
-    this.#waiting.delete(answer.number);
-    if ('error' in answer) waiting.reject(new Error(answer.error));
-    else waiting.resolve({ film: waiting.film!, ...answer.story });
+    this.#pending.delete(response.number);
+    if ('error' in response) pending.reject(new Error(response.error));
+    else pending.resolve({ film: pending.film!, ...response.story });
   }
 
-  /** `onFilm` is called with the film alone, before there is a story. */
-  play(prepared: PreparedRun, seed: number, onFilm: (film: Trace) => void = () => {}): Promise<Showing> {
-    return this.#ask((number) => ({ number, prepared, seed }), onFilm);
+  /** Simulates a run. `onTrace` receives the trace early, before the analysis is ready. */
+  play(prepared: PreparedRun, seed: number, onTrace: (trace: Trace) => void = () => {}): Promise<Showing> {
+    return this.#request((number) => ({ number, prepared, seed }), onTrace);
   }
 
-  tell(told: ExplainableRun): Promise<Showing> {
-    return this.#ask((number) => ({ number, told }));
+  tell(recording: ExplainableRun): Promise<Showing> {
+    return this.#request((number) => ({ number, told: recording }));
   }
 
-  #ask(orderOf: (number: number) => Order, onFilm: (film: Trace) => void = () => {}): Promise<Showing> {
-    const number = this.#number++;
-    const order = orderOf(number);
+  #request(
+    createRequest: (number: number) => WorkerRequest,
+    onTrace: (trace: Trace) => void = () => {},
+  ): Promise<Showing> {
+    const number = this.#nextNumber++;
+    const request = createRequest(number);
     return new Promise((resolve, reject) => {
-      this.#waiting.set(number, { order, brought: new Set(), film: null, onFilm, resolve, reject });
-      this.#order(order);
+      this.#pending.set(number, {
+        order: request,
+        brought: new Set(),
+        film: null,
+        onFilm: onTrace,
+        resolve,
+        reject,
+      });
+      this.#send(request);
     });
   }
 
-  #order(order: Order): void {
-    this.#worker.postMessage(order);
+  #send(request: WorkerRequest): void {
+    this.#worker.postMessage(request);
   }
 
-  /** A worker of a page from `file://` can load nothing itself. */
-  async #bring(file: string, { order, brought, reject }: Waiting): Promise<void> {
+  /** Loads a script on behalf of the worker, which cannot do so under `file://`, then repeats the request. */
+  async #supplyScript(file: string, { order: request, brought, reject }: PendingRequest): Promise<void> {
     try {
       if (brought.has(file)) throw new Error(`${file} does not hold what it should: build the page again`);
       brought.add(file);
       await loadScript(file);
       const { sentinelsimScript: script } = globalThis as unknown as { sentinelsimScript: string };
-      this.#order({ script });
-      this.#order(order);
+      this.#send({ script });
+      this.#send(request);
     } catch (error) {
       reject(error as Error);
     }

@@ -1,4 +1,4 @@
-/** What is on: the exhibit, what was changed in it, and the runs that came of it. */
+/** The lab's state: the current input, the user's changes, and the resulting runs. */
 import { batch, computed, signal } from '@preact/signals';
 import { LEAD_MS, type Trace } from '../../../analysis/trace/film.ts';
 import { type Change, changed, withChange } from '../changes.ts';
@@ -7,31 +7,34 @@ import { measured, type Showing } from '../showing.ts';
 import { verdictOf } from '../verdict.ts';
 import type { WorkerClient } from './stageHand.ts';
 
-/** What there is to choose from, and what that is. */
+/** The lessons or runs that the user can choose from. */
 export const listed = signal<readonly Listed[]>([]);
 export const listedKind = signal<ListedKind>('Lesson');
 export const exhibit = signal<LabInput | null>(null);
 export const seed = signal(1);
 export const changes = signal<readonly Change[]>([]);
-/** The run as it was, and as it is with the changes; null: not known yet, or nothing is changed. */
+/**
+ * The run without and with the user's changes. Null until simulated; the latter is also null if nothing is
+ * changed.
+ */
 export const original = signal<Showing | null>(null);
 export const altered = signal<Showing | null>(null);
 export const showsOriginal = signal(false);
-/** Which prediction the reader has chosen; null: none yet. */
+/** Index of the quiz answer that the user chose. Null before a choice. */
 export const guess = signal<number | null>(null);
 export const trouble = signal('');
-/** A word to the reader, until the next change. */
+/** A short message for the user, cleared by the next change. */
 export const notice = signal('');
 
-/** Null until the first run is there. */
+/** The run on display. Null until the first run is ready. */
 export const showing = computed(() => (showsOriginal.value ? null : altered.value) ?? original.value);
 export const prepared = computed(() => {
-  const own = exhibit.value?.prepared ?? null;
-  return own === null ? null : changed(own, changes.value);
+  const base = exhibit.value?.prepared ?? null;
+  return base === null ? null : changed(base, changes.value);
 });
-/** It happened elsewhere: it cannot be played. */
+/** Whether the input is a recorded run, which cannot be simulated. */
 export const isTold = computed(() => exhibit.value?.prepared === null);
-/** What the picture is of. */
+/** The scenario of the run on display. */
 export const shownRun = computed(() =>
   showing.value === original.value ? (exhibit.value?.prepared ?? null) : prepared.value,
 );
@@ -46,56 +49,61 @@ export const startAt = computed(() => {
 });
 export const endAt = computed(() => showing.value?.film.document.durationMs ?? 0);
 
-let hand: WorkerClient;
+let workerClient: WorkerClient;
 
-export function engage(stageHand: WorkerClient): void {
-  hand = stageHand;
+export function engage(client: WorkerClient): void {
+  workerClient = client;
 }
 
-/** The last wish counts: what comes of an earlier one is dropped. */
-let wish = 0;
-/** The original is there without its story. */
+/** Id of the latest request; stale results are discarded. */
+let latestRequestId = 0;
+/** True until the first run's analysis has arrived; its trace may already be on display. */
 export const isUntold = signal(true);
 
-/** `onShown` is called once, with the first picture of it. */
-async function perform(
+/**
+ * Simulates the input without and with the changes, then updates the state. Calls `onShown` once, when the
+ * run first appears. Returns false if it failed or a later request superseded it.
+ */
+async function simulateAndShow(
   next: LabInput,
   nextSeed: number,
   nextChanges: readonly Change[],
   onShown: () => void = () => {},
 ): Promise<boolean> {
-  const own = ++wish;
+  const requestId = ++latestRequestId;
   const isNew = next !== exhibit.value || nextSeed !== seed.value || isUntold.value;
   let isShown = false;
   try {
-    // The very first picture does not wait for its story.
-    const showEarly = (film: Trace) => {
-      if (original.value !== null || own !== wish || nextChanges.length > 0) return;
+    // Show the very first trace without waiting for its analysis.
+    const showEarly = (trace: Trace) => {
+      if (original.value !== null || requestId !== latestRequestId || nextChanges.length > 0) return;
       isShown = true;
       batch(() => {
         exhibit.value = next;
         seed.value = nextSeed;
-        original.value = { film, ...measured(film.document) };
+        original.value = { film: trace, ...measured(trace.document) };
         onShown();
       });
     };
     const { prepared: run } = next;
-    const first = !isNew
+    const nextOriginal = !isNew
       ? original.value
       : run === null
-        ? await hand.tell(next.told)
-        : await hand.play(run, nextSeed, showEarly);
-    const second =
-      run === null || nextChanges.length === 0 ? null : await hand.play(changed(run, nextChanges), nextSeed);
-    if (own !== wish) return false;
+        ? await workerClient.tell(next.told)
+        : await workerClient.play(run, nextSeed, showEarly);
+    const nextChanged =
+      run === null || nextChanges.length === 0
+        ? null
+        : await workerClient.play(changed(run, nextChanges), nextSeed);
+    if (requestId !== latestRequestId) return false;
     batch(() => {
       isUntold.value = false;
       if (next !== exhibit.value) guess.value = null;
       exhibit.value = next;
       seed.value = nextSeed;
       changes.value = nextChanges;
-      original.value = first;
-      altered.value = second;
+      original.value = nextOriginal;
+      altered.value = nextChanged;
       showsOriginal.value = false;
       trouble.value = '';
       notice.value = '';
@@ -103,26 +111,26 @@ async function perform(
     });
     return true;
   } catch (error) {
-    if (own === wish) trouble.value = error instanceof Error ? error.message : String(error);
+    if (requestId === latestRequestId) trouble.value = error instanceof Error ? error.message : String(error);
     return false;
   }
 }
 
 export function open(next: LabInput, onShown: () => void): Promise<boolean> {
-  return perform(next, next.seed, next.changes, onShown);
+  return simulateAndShow(next, next.seed, next.changes, onShown);
 }
 
 export async function change(next: Change): Promise<boolean> {
-  const own = exhibit.value!;
-  if (own.prepared === null) return false;
-  return perform(own, seed.value, withChange(changes.value, next, own.prepared));
+  const input = exhibit.value!;
+  if (input.prepared === null) return false;
+  return simulateAndShow(input, seed.value, withChange(changes.value, next, input.prepared));
 }
 
 export function undo(): Promise<boolean> {
-  return perform(exhibit.value!, seed.value, changes.value.slice(0, -1));
+  return simulateAndShow(exhibit.value!, seed.value, changes.value.slice(0, -1));
 }
 
 export async function otherLuck(next: number): Promise<boolean> {
   if (isTold.value) return false;
-  return perform(exhibit.value!, Math.max(0, next), changes.value);
+  return simulateAndShow(exhibit.value!, Math.max(0, next), changes.value);
 }

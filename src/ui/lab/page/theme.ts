@@ -1,15 +1,18 @@
-/** How the page looks: dark or light, as the system has it until somebody says otherwise; and large, for a room that looks on. */
+/**
+ * The page's appearance: dark or light theme, initially from the system setting, and a full-screen mode for
+ * presentations.
+ */
 import { computed, effect, signal } from '@preact/signals';
 
 export const isDark = signal(false);
 export const isLarge = signal(false);
 
 const viewHeight = signal(0);
-/** At this height of the window everything large would be as usual. */
-const USUAL_HEIGHT = 640;
-/** How much larger than usual everything is. */
+/** Window height in pixels that corresponds to a scale of 1 in full-screen mode. */
+const BASE_HEIGHT_PX = 640;
+/** Scale factor of the whole interface. */
 export const size = computed(() =>
-  isLarge.value ? Math.min(2.4, Math.max(1.1, viewHeight.value / USUAL_HEIGHT)) : 1,
+  isLarge.value ? Math.min(2.4, Math.max(1.1, viewHeight.value / BASE_HEIGHT_PX)) : 1,
 );
 
 export function applyTheme(): void {
@@ -25,13 +28,13 @@ export function applyTheme(): void {
     dataset.theme = isDark.value ? 'dark' : 'light';
     dataset.size = isLarge.value ? 'large' : 'usual';
   });
-  // The browser has a key of its own that ends it.
+  // The user can also leave full screen with the browser's own key.
   addEventListener('fullscreenchange', () => {
     if (document.fullscreenElement === null) isLarge.value = false;
   });
 }
 
-/** Large type, on the whole screen where the browser lets a page have it. */
+/** Switches large type on or off, together with full screen if the browser allows it. */
 export function enlarge(on: boolean): void {
   isLarge.value = on;
   if (on) void document.documentElement.requestFullscreen?.().catch(() => {});

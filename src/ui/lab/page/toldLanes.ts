@@ -1,43 +1,51 @@
-/** The lanes of a run that nobody filmed: whom the Sentinels named, whom they held for down, what clients saw. */
+/**
+ * Timeline lanes for a recorded run, which has no trace: the reported master, SDOWN and ODOWN periods, and
+ * client writes.
+ */
 import { parseSwitch } from '../../../domain/document/payload.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { type DownSpan, downSpans } from '../../../domain/document/states.ts';
 import { type Lane, type Span, writesLanes } from './lanes.ts';
 
-/** From the first Sentinel's +switch-master of each change on. */
-function namedLanes({ events, durationMs }: RunDocument, startAt: number): Lane[] {
+/**
+ * Shows which node the Sentinels report as master. A span starts at the first +switch-master of each
+ * failover.
+ */
+function reportedMasterLanes({ events, durationMs }: RunDocument, startAt: number): Lane[] {
   const spans = new Map<string, Span[]>();
   for (const { t, event, message } of events) {
     if (event !== '+switch-master') continue;
     const { master, from, to } = parseSwitch(message);
-    const own = spans.get(master) ?? [{ from: startAt, to: durationMs, look: 'good soft', text: from }];
-    spans.set(master, own);
-    const last = own.at(-1)!;
+    const masterSpans = spans.get(master) ?? [
+      { from: startAt, to: durationMs, look: 'good soft', text: from },
+    ];
+    spans.set(master, masterSpans);
+    const last = masterSpans.at(-1)!;
     if (last.text === to) continue;
-    own[own.length - 1] = { ...last, to: t };
-    own.push({ from: t, to: durationMs, look: 'good soft', text: to });
+    masterSpans[masterSpans.length - 1] = { ...last, to: t };
+    masterSpans.push({ from: t, to: durationMs, look: 'good soft', text: to });
   }
-  return [...spans].map(([master, own]) => ({
+  return [...spans].map(([master, masterSpans]) => ({
     label: spans.size > 1 ? `Named for ${master}` : 'Named as master',
     kind: 'master',
-    spans: own,
+    spans: masterSpans,
   }));
 }
 
 function downSpan({ from, until, began }: DownSpan, end: number, text: string): Span {
-  const isAgreed = began.event === '+odown';
-  return { from, to: until ?? end, look: isAgreed ? 'bad' : 'bad hatched', text: isAgreed ? '' : text };
+  const isOdown = began.event === '+odown';
+  return { from, to: until ?? end, look: isOdown ? 'bad' : 'bad hatched', text: isOdown ? '' : text };
 }
 
-/** Masters alone: the rest is in the story. */
-function heldLanes({ events, durationMs }: RunDocument): Lane[] {
-  const held = downSpans(events).filter(({ type }) => type === 'master');
-  const sentinels = [...new Set(held.map(({ sentinel }) => sentinel))].sort();
-  const isSeveral = new Set(held.map(({ host }) => host)).size > 1;
+/** Shows when each Sentinel marks a master as down. Other instances appear only in the narration. */
+function masterDownLanes({ events, durationMs }: RunDocument): Lane[] {
+  const downPeriods = downSpans(events).filter(({ type }) => type === 'master');
+  const sentinels = [...new Set(downPeriods.map(({ sentinel }) => sentinel))].sort();
+  const isSeveral = new Set(downPeriods.map(({ host }) => host)).size > 1;
   return sentinels.map((sentinel, index) => ({
     label: index === 0 ? `Down, says ${sentinel}` : sentinel,
     kind: 'opinion',
-    spans: held
+    spans: downPeriods
       .filter((span) => span.sentinel === sentinel)
       .map((span) => downSpan(span, durationMs, isSeveral ? span.host : '')),
   }));
@@ -45,8 +53,8 @@ function heldLanes({ events, durationMs }: RunDocument): Lane[] {
 
 export function toldLanes(document: RunDocument, startAt: number): Lane[] {
   return [
-    ...namedLanes(document, startAt),
-    ...heldLanes(document),
+    ...reportedMasterLanes(document, startAt),
+    ...masterDownLanes(document),
     ...writesLanes(document, startAt, 'Writes', ({ look }) => look),
   ];
 }

@@ -1,29 +1,31 @@
-/** node:fs as far as the readers of deployments use it, for the page: files that were dropped there, in memory. */
+/**
+ * Browser shim for the part of node:fs that the deployment loaders use. Serves the dropped files from memory.
+ */
 import { resolve } from './path.ts';
 
 let files: ReadonlyMap<string, Uint8Array> = new Map();
 
-/** Path → content; folders are what paths have above them. */
+/** Replaces all files with the given contents, keyed by path. Folders are implied by the paths. */
 export function mount(all: ReadonlyMap<string, Uint8Array>): void {
   files = new Map([...all].map(([path, bytes]) => [resolve(path), bytes]));
 }
 
-const above = (path: string) => (path === '/' ? '/' : `${path}/`);
-const isFolder = (path: string) => [...files.keys()].some((file) => file.startsWith(above(path)));
+const withTrailingSlash = (path: string) => (path === '/' ? '/' : `${path}/`);
+const isFolder = (path: string) => [...files.keys()].some((file) => file.startsWith(withTrailingSlash(path)));
 
-function missing(path: string): Error {
+function notFoundError(path: string): Error {
   return Object.assign(new Error(`no such file: ${path}`), { code: 'ENOENT' });
 }
 
 export function existsSync(path: string): boolean {
-  const whole = resolve(path);
-  return files.has(whole) || isFolder(whole);
+  const absolute = resolve(path);
+  return files.has(absolute) || isFolder(absolute);
 }
 
 export function statSync(path: string) {
-  const whole = resolve(path);
-  const bytes = files.get(whole);
-  if (bytes === undefined && !isFolder(whole)) throw missing(path);
+  const absolute = resolve(path);
+  const bytes = files.get(absolute);
+  if (bytes === undefined && !isFolder(absolute)) throw notFoundError(path);
   return {
     isFile: () => bytes !== undefined,
     isDirectory: () => bytes === undefined,
@@ -34,16 +36,16 @@ export function statSync(path: string) {
 
 export function readFileSync(path: string): Uint8Array {
   const bytes = files.get(resolve(path));
-  if (bytes === undefined) throw missing(path);
+  if (bytes === undefined) throw notFoundError(path);
   return bytes;
 }
 
 export function readdirSync(path: string): string[] {
-  const start = above(resolve(path));
+  const prefix = withTrailingSlash(resolve(path));
   const names = [...files.keys()].flatMap((file) =>
-    file.startsWith(start) ? [file.slice(start.length).split('/')[0]!] : [],
+    file.startsWith(prefix) ? [file.slice(prefix.length).split('/')[0]!] : [],
   );
-  if (names.length === 0) throw missing(path);
+  if (names.length === 0) throw notFoundError(path);
   return [...new Set(names)];
 }
 

@@ -1,8 +1,11 @@
-/** The models of client libraries, for the runs that have some. */
+/**
+ * Shim for the client library models. Forwards to `libraries.js`, which is loaded only if a run uses such a
+ * client.
+ */
 import type * as Libraries from '../../../../models/client/libraries/index.ts';
 import { wanted, wantedTable } from './wanted.ts';
 
-const there = () => wanted<typeof Libraries>('sentinelsimLibraries', 'libraries.js');
+const bundle = () => wanted<typeof Libraries>('sentinelsimLibraries', 'libraries.js');
 
-export const findLibrary: typeof Libraries.findLibrary = (like) => there().findLibrary(like);
-export const libraryBehaviour = wantedTable(() => there().libraryBehaviour);
+export const findLibrary: typeof Libraries.findLibrary = (like) => bundle().findLibrary(like);
+export const libraryBehaviour = wantedTable(() => bundle().libraryBehaviour);

@@ -1,4 +1,4 @@
-/** node:net as far as the readers of deployments use it, for the page. */
+/** Browser shim for the part of node:net that the deployment loaders use. */
 import { isNumeric } from '../../../../models/network/address.ts';
 
 export function isIP(text: string): 0 | 4 | 6 {

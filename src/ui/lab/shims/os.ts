@@ -1,2 +1,2 @@
-/** node:os as far as the readers of deployments use it, for the page: nobody is at home there. */
+/** Browser shim for the part of node:os that the deployment loaders use. A browser has no home folder. */
 export const homedir = () => '/';

@@ -1,17 +1,17 @@
-/** node:path as far as the readers of deployments use it, for the page: paths of files that were dropped there. */
+/** Browser shim for the part of node:path that the deployment loaders use. Supports POSIX paths only. */
 
 export const sep = '/';
 
 function normalize(path: string): string {
-  const isWhole = path.startsWith('/');
+  const isRooted = path.startsWith('/');
   const parts: string[] = [];
   for (const part of path.split('/')) {
     if (part === '' || part === '.') continue;
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
-    else if (part !== '..' || !isWhole) parts.push(part);
+    else if (part !== '..' || !isRooted) parts.push(part);
   }
   const text = parts.join('/');
-  if (isWhole) return `/${text}`;
+  if (isRooted) return `/${text}`;
   return text === '' ? '.' : text;
 }
 
@@ -30,9 +30,9 @@ export function dirname(path: string): string {
   return at === 0 ? '/' : path.slice(0, at);
 }
 
-export function basename(path: string, ending = ''): string {
+export function basename(path: string, suffix = ''): string {
   const name = path.replace(/\/+$/, '').split('/').at(-1) ?? '';
-  return ending !== '' && name !== ending && name.endsWith(ending) ? name.slice(0, -ending.length) : name;
+  return suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
 }
 
 export function extname(path: string): string {

@@ -1,21 +1,25 @@
-/** What only people ask of a server or a Sentinel, for the runs in which somebody does. */
-import type * as Typed from '../typed.ts';
+/**
+ * Shim for the Redis and Sentinel commands that only operators send. Forwards to `typed.js`, which is loaded
+ * only if a run uses one. Each export must have the same name as in the module that this shim replaces.
+ */
+import type * as OperatorCommands from '../typed.ts';
 import { wanted, wantedTable } from './wanted.ts';
 
-const there = () => wanted<typeof Typed>('sentinelsimTyped', 'typed.js');
+const bundle = () => wanted<typeof OperatorCommands>('sentinelsimTyped', 'typed.js');
 
-export const DATA_COMMANDS = wantedTable(() => there().DATA_COMMANDS);
-export const SERVER_COMMANDS = wantedTable(() => there().SERVER_COMMANDS);
-export const applyWords: typeof Typed.applyWords = (...given) => there().applyWords(...given);
-export const clientKill: typeof Typed.clientKill = (...given) => there().clientKill(...given);
-export const configGet: typeof Typed.configGet = (...given) => there().configGet(...given);
-export const configSet: typeof Typed.configSet = (...given) => there().configSet(...given);
-export const config: typeof Typed.config = (...given) => there().config(...given);
-export const debug: typeof Typed.debug = (...given) => there().debug(...given);
-export const infoInFull: typeof Typed.infoInFull = (...given) => there().infoInFull(...given);
-export const machineMemory: typeof Typed.machineMemory = (...given) => there().machineMemory(...given);
-export const orderOf: typeof Typed.orderOf = (...given) => there().orderOf(...given);
-export const sentinelInfo: typeof Typed.sentinelInfo = (...given) => there().sentinelInfo(...given);
-export const set: typeof Typed.set = (...given) => there().set(...given);
-export const tellCopied: typeof Typed.tellCopied = (...given) => there().tellCopied(...given);
-export const wordsReply: typeof Typed.wordsReply = (...given) => there().wordsReply(...given);
+export const DATA_COMMANDS = wantedTable(() => bundle().DATA_COMMANDS);
+export const SERVER_COMMANDS = wantedTable(() => bundle().SERVER_COMMANDS);
+export const applyWords: typeof OperatorCommands.applyWords = (...args) => bundle().applyWords(...args);
+export const clientKill: typeof OperatorCommands.clientKill = (...args) => bundle().clientKill(...args);
+export const configGet: typeof OperatorCommands.configGet = (...args) => bundle().configGet(...args);
+export const configSet: typeof OperatorCommands.configSet = (...args) => bundle().configSet(...args);
+export const config: typeof OperatorCommands.config = (...args) => bundle().config(...args);
+export const debug: typeof OperatorCommands.debug = (...args) => bundle().debug(...args);
+export const infoInFull: typeof OperatorCommands.infoInFull = (...args) => bundle().infoInFull(...args);
+export const machineMemory: typeof OperatorCommands.machineMemory = (...args) =>
+  bundle().machineMemory(...args);
+export const orderOf: typeof OperatorCommands.orderOf = (...args) => bundle().orderOf(...args);
+export const sentinelInfo: typeof OperatorCommands.sentinelInfo = (...args) => bundle().sentinelInfo(...args);
+export const set: typeof OperatorCommands.set = (...args) => bundle().set(...args);
+export const tellCopied: typeof OperatorCommands.tellCopied = (...args) => bundle().tellCopied(...args);
+export const wordsReply: typeof OperatorCommands.wordsReply = (...args) => bundle().wordsReply(...args);

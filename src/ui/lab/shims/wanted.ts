@@ -1,6 +1,8 @@
-/** What few runs need comes to the page when one does: whoever meets it first says which script has it. */
+/**
+ * Access to rarely needed bundles. The first use throws; the page then loads the script and repeats the run.
+ */
 
-/** Ends a run that cannot go on without this script. */
+/** Aborts a run that needs a script which has not been loaded yet. */
 export class Wanted extends Error {
   readonly script: string;
 
@@ -10,18 +12,21 @@ export class Wanted extends Error {
   }
 }
 
-/** What `script` leaves under a global `name`. */
+/**
+ * Returns the global `name` that `script` defines.
+ * @throws MissingScriptError if the script has not been loaded.
+ */
 export function wanted<Value>(name: string, script: string): Value {
   const value = (globalThis as unknown as Record<string, Value | undefined>)[name];
   if (value === undefined) throw new Wanted(script);
   return value;
 }
 
-/** A table that is there when somebody looks into it. */
+/** Returns a proxy that calls `table` only when it is accessed. */
 export function wantedTable<Table extends object>(table: () => Table): Table {
   return new Proxy({} as Table, {
-    get: (_none, key) => Reflect.get(table(), key),
+    get: (_target, key) => Reflect.get(table(), key),
     ownKeys: () => Reflect.ownKeys(table()),
-    getOwnPropertyDescriptor: (_none, key) => Reflect.getOwnPropertyDescriptor(table(), key),
+    getOwnPropertyDescriptor: (_target, key) => Reflect.getOwnPropertyDescriptor(table(), key),
   });
 }
