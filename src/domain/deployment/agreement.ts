@@ -1,14 +1,21 @@
-/** Which Sentinels can ask each other, by their own configurations (S-CONF-4). */
+/**
+ * Computes how many Sentinels can query each other, given their `bind` and protected-mode settings
+ * (S-CONF-4).
+ */
 import { isProtected, listensLocally } from '../../../models/acl/door.ts';
 import type { SentinelNode, Wiring } from './deployment.ts';
 import { nodesBeside } from './whereabouts.ts';
 
-/** How many can agree at most, whatever happens: one, and all that let it in. */
+/**
+ * Upper bound on the Sentinels that can agree that a master is down: one Sentinel plus all that accept its
+ * connections.
+ */
 export function mostInAgreement(sentinels: readonly SentinelNode[], wiring: Wiring): number {
-  const isOpen = ({ config }: SentinelNode) => !listensLocally(config) && !isProtected(config, config);
-  const agreeing = sentinels.map(({ name }) => {
-    const beside = nodesBeside(name, wiring);
-    return sentinels.filter((other) => isOpen(other) || beside.includes(other.name)).length;
+  const acceptsRemoteClients = ({ config }: SentinelNode) =>
+    !listensLocally(config) && !isProtected(config, config);
+  const counts = sentinels.map(({ name }) => {
+    const colocated = nodesBeside(name, wiring);
+    return sentinels.filter((other) => acceptsRemoteClients(other) || colocated.includes(other.name)).length;
   });
-  return Math.max(0, ...agreeing);
+  return Math.max(0, ...counts);
 }

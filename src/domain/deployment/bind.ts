@@ -1,18 +1,21 @@
-/** `bind`: a server ends at once where it cannot listen at an address, unless a `-` stands before that. */
+/**
+ * Validates the `bind` directive. A server exits if it cannot listen on an address, unless the address has a
+ * `-` prefix.
+ */
 
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { type ConfLine, type ConfWord, TRAILING_COMMENT } from './confFile.ts';
 
-/** Those without which it does not start. */
+/** The addresses of a `bind` line that the server needs in order to start: those without a `-` prefix. */
 export function neededAddresses(line: ConfLine | undefined): readonly ConfWord[] {
   return line?.words.slice(1).filter(({ text }) => text !== '' && !text.startsWith('-')) ?? [];
 }
 
-/** An address, a host name, or all. */
-const LISTENABLE = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
+/** Matches an IP address, a hostname or `*`. */
+const BIND_ADDRESS = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
 
 export function checkBind(line: ConfLine | undefined, problems: Problems): void {
-  const word = neededAddresses(line).find(({ text }) => !LISTENABLE.test(text));
+  const word = neededAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
   if (line === undefined || word === undefined) return;
   addError(
     problems,

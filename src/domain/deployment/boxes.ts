@@ -1,11 +1,11 @@
-/** `boxes:`: names of groups of nodes. */
+/** Parses the `boxes:` key, which defines named groups of nodes (host groups). */
 
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, itemsOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from './deployment.ts';
 
-/** The nodes of a list, or the one of a text. */
+/** Reads a YAML list of node names, or a single name. Reports unknown names. */
 export function readNodes(node: YamlNode, names: readonly string[], problems: Problems): readonly string[] {
   return itemsOf(node).flatMap((item) => {
     const text = item.kind === 'scalar' ? item.text : '';
@@ -31,10 +31,10 @@ export function readBoxes(
   names: readonly string[],
   problems: Problems,
 ): Deployment['boxes'] {
-  const boxes = new Map<string, readonly string[]>();
+  const groups = new Map<string, readonly string[]>();
   for (const [name, entry] of entriesOf(node)) {
     if (names.includes(name)) reportTaken(entry, name, problems);
-    boxes.set(name, readNodes(entry.value, names, problems));
+    groups.set(name, readNodes(entry.value, names, problems));
   }
-  return boxes;
+  return groups;
 }

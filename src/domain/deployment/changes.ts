@@ -1,4 +1,6 @@
-/** A deployment with something else in it than its files say: any directive, or another number of nodes. */
+/**
+ * Applies overrides (`--change`, `--vary`) to a deployment: any directive, or a different number of nodes.
+ */
 import { canonicalDirective, describeDirective, setDirective } from '../../../models/redis/directives.ts';
 import { durationMs } from '../../util/parsing/goDuration.ts';
 import { splitWords } from './confFile.ts';
@@ -6,22 +8,29 @@ import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 import { type Changed, COUNTED, changeCount, refuse } from './nodeChanges.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from './sentinelMasters.ts';
 
-/** `down-after-milliseconds`, `2000`. */
+/** One override, such as name `down-after-milliseconds` and value `2000`. */
 export interface Change {
   readonly name: string;
   readonly value: string;
 }
 
-/** Directives in milliseconds, which people write as durations, too. */
-const IN_MS = ['down-after-milliseconds', 'failover-timeout', 'master-reboot-down-after-period'];
+/** Directives in milliseconds, whose overrides may also be written as durations such as `2s`. */
+const MILLISECOND_DIRECTIVES = [
+  'down-after-milliseconds',
+  'failover-timeout',
+  'master-reboot-down-after-period',
+];
 
-/** `2s` is 2000 there; Sentinel itself would read 2. Null: no time. */
-function timeText(value: string): string | null {
+/**
+ * Converts a duration to milliseconds: `2s` becomes `2000`, where Sentinel would read 2. Null if the value is
+ * not a duration.
+ */
+function toMillisecondsText(value: string): string | null {
   const ms = /^-?\d+$/.test(value) ? Number(value) : durationMs(value);
   return ms === null ? null : String(ms);
 }
 
-/** Of every master of every Sentinel. */
+/** Sets a per-master directive for every master of every Sentinel. */
 function withMasterDirective(deployment: Deployment, { name, value }: Change): Changed {
   const sentinels: SentinelNode[] = [];
   for (const node of deployment.sentinels) {
@@ -47,7 +56,7 @@ function withQuorum(deployment: Deployment, value: string): Changed {
   return { deployment: { ...deployment, sentinels } };
 }
 
-/** Of every server. */
+/** Sets a redis.conf directive on every Redis server. */
 function withDirective(deployment: Deployment, { name, value }: Change): Changed {
   const words = splitWords(value)?.map(({ text }) => text) ?? null;
   const redis: RedisNode[] = [];
@@ -60,23 +69,31 @@ function withDirective(deployment: Deployment, { name, value }: Change): Changed
   return { deployment: { ...deployment, redis } };
 }
 
-/** Everything that can be changed by its name, for suggestions. */
+/**
+ * Names to suggest for a mistyped override. Directives of redis.conf can be changed too, but are not listed.
+ */
 export const CHANGEABLE: readonly string[] = [...COUNTED, 'quorum', ...MASTER_DIRECTIVES];
 
 export function isChangeable(name: string): boolean {
   return CHANGEABLE.includes(name) || canonicalDirective(name) !== null;
 }
 
-/** Of every node that has such a directive; `name` is {@link isChangeable}. */
-export function change(deployment: Deployment, asked: Change): Changed {
-  const time = IN_MS.includes(asked.name) ? timeText(asked.value) : asked.value;
-  if (time === null) return refuse('this is no time', 'milliseconds, or a time such as 2s');
-  const wanted = { ...asked, value: time };
-  const counted = COUNTED.find((name) => name === wanted.name);
-  if (counted !== undefined)
-    return changeCount(deployment, counted, /^\d+$/.test(wanted.value) ? Number(wanted.value) : Number.NaN);
-  if (wanted.name === 'quorum') return withQuorum(deployment, wanted.value);
-  return MASTER_DIRECTIVES.includes(wanted.name)
-    ? withMasterDirective(deployment, wanted)
-    : withDirective(deployment, wanted);
+/** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
+export function change(deployment: Deployment, requested: Change): Changed {
+  const value = MILLISECOND_DIRECTIVES.includes(requested.name)
+    ? toMillisecondsText(requested.value)
+    : requested.value;
+  if (value === null) return refuse('this is no time', 'milliseconds, or a time such as 2s');
+  const normalized = { ...requested, value };
+  const countName = COUNTED.find((name) => name === normalized.name);
+  if (countName !== undefined)
+    return changeCount(
+      deployment,
+      countName,
+      /^\d+$/.test(normalized.value) ? Number(normalized.value) : Number.NaN,
+    );
+  if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
+  return MASTER_DIRECTIVES.includes(normalized.name)
+    ? withMasterDirective(deployment, normalized)
+    : withDirective(deployment, normalized);
 }

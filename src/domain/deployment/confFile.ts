@@ -1,4 +1,7 @@
-/** The syntax of redis.conf and sentinel.conf: lines, words, quotes and includes, with positions (R-CONF-1, -2, -5). */
+/**
+ * Parses the syntax of redis.conf and sentinel.conf: lines, words, quotes and includes, with source positions
+ * (R-CONF-1, R-CONF-2, R-CONF-5).
+ */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { type Opened, readText } from '../../util/parsing/source.ts';
@@ -8,22 +11,22 @@ export interface ConfWord {
   readonly column: number;
 }
 
-/** One line that is neither empty nor a comment. */
+/** A configuration line that is neither empty nor a comment. */
 export interface ConfLine {
   readonly at: Position;
-  /** Trimmed, as Redis quotes it. */
+  /** The trimmed line, as Redis quotes it in error messages. */
   readonly text: string;
-  /** At least one. */
+  /** Never empty. */
   readonly words: readonly ConfWord[];
-  /** Of a line that names a file which the server reads later. */
+  /** The file system in which to open the file that an `aclfile` line names. Unset for other lines. */
   readonly files?: FileView;
 }
 
-/** The files that a process sees. */
+/** The file system as a server process sees it. */
 export interface FileView {
-  /** Opens a file for the process; `file` of the answer is where it lies on this machine. */
+  /** Opens a file by the path that the process uses. The result's `file` is the path on the local machine. */
   open(path: string): Opened;
-  /** The paths that match a pattern with `*`, `?` or `[`, in byte order. */
+  /** Returns the paths that match a glob pattern (`*`, `?`, `[`), in byte order. */
   expand(pattern: string): readonly string[];
 }
 
@@ -35,8 +38,8 @@ function isBlank(character: string | undefined): boolean {
   return character === undefined || /\s/.test(character);
 }
 
-/** The word that starts with a quote at `start`; null when the quotes are not balanced. */
-function quotedWord(text: string, start: number): { word: string; end: number } | null {
+/** Reads the quoted word that begins at `start`. Null if the quotes are unbalanced. */
+function readQuotedWord(text: string, start: number): { word: string; end: number } | null {
   const quote = text[start]!;
   let word = '';
   for (let i = start + 1; i < text.length; i++) {
@@ -44,7 +47,9 @@ function quotedWord(text: string, start: number): { word: string; end: number } 
     if (character === quote) return isBlank(text[i + 1]) ? { word, end: i + 1 } : null;
     if (quote === '"' && character === '\\' && i + 1 < text.length) {
       const hex = /^x[0-9a-fA-F]{2}/.exec(text.slice(i + 1, i + 4));
-      word += hex ? String.fromCharCode(Number.parseInt(hex[0].slice(1), 16)) : escaped(text[i + 1]!);
+      word += hex
+        ? String.fromCharCode(Number.parseInt(hex[0].slice(1), 16))
+        : unescapeCharacter(text[i + 1]!);
       i += hex ? 3 : 1;
     } else if (quote === "'" && character === '\\' && text[i + 1] === "'") {
       word += "'";
@@ -56,16 +61,18 @@ function quotedWord(text: string, start: number): { word: string; end: number } 
   return null;
 }
 
-function escaped(character: string): string {
+function unescapeCharacter(character: string): string {
   return ESCAPES[character] ?? character;
 }
 
-/** An unquoted word; a quote inside it opens a quoted part that must end the word (R-CONF-2). */
-function bareWord(text: string, start: number): { word: string; end: number } | null {
+/**
+ * Reads an unquoted word. A quote inside the word opens a quoted part, which must end the word (R-CONF-2).
+ */
+function readUnquotedWord(text: string, start: number): { word: string; end: number } | null {
   let word = '';
   for (let i = start; i < text.length && !isBlank(text[i]); i++) {
     if (text[i] === '"' || text[i] === "'") {
-      const rest = quotedWord(text, i);
+      const rest = readQuotedWord(text, i);
       return rest === null ? null : { word: word + rest.word, end: rest.end };
     }
     word += text[i];
@@ -73,58 +80,58 @@ function bareWord(text: string, start: number): { word: string; end: number } | 
   return { word, end: start + word.length };
 }
 
-/** The words of a line with their columns, or null when quotes are not balanced (R-CONF-2). */
+/** Splits a line into words with their columns. Null if the quotes are unbalanced (R-CONF-2). */
 export function splitWords(text: string, firstColumn = 1): readonly ConfWord[] | null {
   const words: ConfWord[] = [];
   let i = 0;
   while (true) {
     while (i < text.length && isBlank(text[i])) i++;
     if (i >= text.length) return words;
-    const next = text[i] === '"' || text[i] === "'" ? quotedWord(text, i) : bareWord(text, i);
+    const next = text[i] === '"' || text[i] === "'" ? readQuotedWord(text, i) : readUnquotedWord(text, i);
     if (next === null) return null;
     words.push({ text: next.word, column: firstColumn + i });
     i = next.end;
   }
 }
 
-/** Reads one line; null for an empty line, a comment, or an error. `at` is where the text begins. */
+/** Parses one line that begins at `at`. Null if the line is empty, a comment, or invalid. */
 export function parseLine(text: string, at: Position, problems: Problems): ConfLine | null {
   const trimmed = text.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '');
   if (trimmed === '' || trimmed.startsWith('#')) return null;
   const column = at.column + text.indexOf(trimmed);
-  const place: Position = { file: at.file, line: at.line, column };
+  const position: Position = { file: at.file, line: at.line, column };
   const words = splitWords(trimmed, column);
   if (words === null) {
-    addError(problems, place, "Redis refuses the line: 'Unbalanced quotes in configuration line'", {
+    addError(problems, position, "Redis refuses the line: 'Unbalanced quotes in configuration line'", {
       found: trimmed,
       expected: 'every quote closed, with a blank or the end of the line after it',
     });
     return null;
   }
-  return words.length === 0 ? null : { at: place, text: trimmed, words };
+  return words.length === 0 ? null : { at: position, text: trimmed, words };
 }
 
-/** The lines of a file's text, includes not yet expanded (R-CONF-1). */
+/** Parses a file's text into lines without expanding includes (R-CONF-1). */
 export function parseLines(
   text: string,
   file: string,
   problems: Problems,
-  placeOf?: (line: string) => Position,
+  positionOf?: (line: string) => Position,
 ): readonly ConfLine[] {
   const lines: ConfLine[] = [];
   for (const [index, line] of text.split('\n').entries()) {
-    const parsed = parseLine(line, placeOf?.(line) ?? { file, line: index + 1, column: 1 }, problems);
+    const parsed = parseLine(line, positionOf?.(line) ?? { file, line: index + 1, column: 1 }, problems);
     if (parsed !== null) lines.push(parsed);
   }
   return lines;
 }
 
-const INCLUDE_DEPTH_MAX = 32;
+const MAX_INCLUDE_DEPTH = 32;
 
 function reportCannotOpen(path: string, opened: Opened, at: Position, problems: Problems): void {
   if (!('error' in opened)) return;
   const reason = opened.error.replace('cannot read the file: ', '');
-  // Redis opens a folder without a word, and reads nothing in it.
+  // Redis opens a directory without an error and reads no settings from it.
   const message = opened.isFolder
     ? `Redis finds no settings at ${path}: ${reason}`
     : `Redis does not start: 'Fatal error, can't open config file '${path}': ${reason}'`;
@@ -135,19 +142,19 @@ function reportCannotOpen(path: string, opened: Opened, at: Position, problems: 
   });
 }
 
-/** R-CONF-5: puts the lines of included files in place of the `include` lines. */
+/** Replaces each `include` line with the lines of the included files (R-CONF-5). */
 export function expandIncludes(
   lines: readonly ConfLine[],
   files: FileView,
   problems: Problems,
-  open: readonly string[] = [],
+  includeStack: readonly string[] = [],
 ): readonly ConfLine[] {
   const all: ConfLine[] = [];
   for (const line of lines) {
     const directive = line.words[0]!.text.toLowerCase();
     if (directive === 'aclfile') all.push({ ...line, files });
     else if (directive !== 'include' || line.words.length !== 2) all.push(line);
-    else all.push(...includedLines(line.words[1]!, line.at, files, problems, open));
+    else all.push(...includedLines(line.words[1]!, line.at, files, problems, includeStack));
   }
   return all;
 }
@@ -157,30 +164,30 @@ function includedLines(
   line: Position,
   files: FileView,
   problems: Problems,
-  open: readonly string[],
+  includeStack: readonly string[],
 ): readonly ConfLine[] {
   const at = { ...line, column: word.column };
   const paths = /[*?[]/.test(word.text) ? files.expand(word.text) : [word.text];
   return paths.flatMap((path) => {
-    if (open.includes(path) || open.length >= INCLUDE_DEPTH_MAX) {
+    if (includeStack.includes(path) || includeStack.length >= MAX_INCLUDE_DEPTH) {
       addError(problems, at, 'Redis does not start: the files include each other in a circle', {
-        found: [...open, path].join(' -> '),
+        found: [...includeStack, path].join(' -> '),
         expected: 'an include that leads to an end',
         hint: 'remove one of these include lines',
       });
       return [];
     }
-    return readLines(path, at, files, problems, open);
+    return readLines(path, at, files, problems, includeStack);
   });
 }
 
-/** Opens a configuration file as the process sees it and gives its lines with all includes expanded. */
+/** Reads a configuration file through the process's view of the file system and expands all includes. */
 export function readLines(
   path: string,
   at: Position,
   files: FileView,
   problems: Problems,
-  open: readonly string[] = [],
+  includeStack: readonly string[] = [],
 ): readonly ConfLine[] {
   let opened = files.open(path);
   if ('error' in opened) {
@@ -189,7 +196,7 @@ export function readLines(
     if ('error' in opened) return [];
   }
   return expandIncludes(parseLines(opened.text, opened.file, problems, opened.placeOf), files, problems, [
-    ...open,
+    ...includeStack,
     path,
   ]);
 }

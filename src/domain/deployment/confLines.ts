@@ -1,4 +1,7 @@
-/** Configurations as the lines of their files: those that differ from what a file without them would say. */
+/**
+ * Formats a node's configuration as redis.conf or sentinel.conf lines, omitting directives that have their
+ * default value.
+ */
 import type { User } from '../../../models/acl/user.ts';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
 import { allDirectives } from '../../../models/redis/directives.ts';
@@ -11,15 +14,18 @@ import { quotedText } from '../../util/text/quotedWords.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 import { setDefaults } from './versions.ts';
 
-const line = (...words: readonly (string | number)[]) =>
+const formatLine = (...words: readonly (string | number)[]) =>
   words
     .map(String)
     .map((word) => (/^[^\s"'#]+$/.test(word) ? word : quotedText(word)))
     .join(' ');
 const yesNo = (value: boolean) => (value ? 'yes' : 'no');
 
-/** What people look for first; the others follow in the order of Redis's own table. */
-const FIRST = [
+/**
+ * Directives that are listed first because readers look for them. The rest follow in the order of Redis's own
+ * table.
+ */
+const LEADING_DIRECTIVES = [
   'replicaof',
   'port',
   'replica-announce-ip',
@@ -34,34 +40,37 @@ const FIRST = [
   'masterauth',
   'masteruser',
 ];
-const placeOf = (name: string) => (FIRST.indexOf(name) + FIRST.length + 1) % (FIRST.length + 1);
+const sortRankOf = (name: string) =>
+  (LEADING_DIRECTIVES.indexOf(name) + LEADING_DIRECTIVES.length + 1) % (LEADING_DIRECTIVES.length + 1);
 
-const userLine = ({ name, rules }: User) => line('user', name, ...rules);
+const userLine = ({ name, rules }: User) => formatLine('user', name, ...rules);
 
-/** Directives that are no part of the table: they were remembered as they stood there. */
-function rememberedLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>): string[] {
+/** Lines for directives that are not in the directive table and were stored verbatim. */
+function verbatimLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>): string[] {
   const others = Object.entries(unmodelled).filter(([name]) => !known.has(name));
   return others.flatMap(([name, lines]) => lines.split('\n').map((rest) => `${name} ${rest}`));
 }
 
-/** Protected mode is off unless a line says otherwise, as in the official images. */
+/** Formats a server's redis.conf lines. Protected mode defaults to off, as in the official images. */
 export function redisLines({ config, server }: RedisNode): string[] {
-  const usual = { ...defaultRedisConfig(), protectedMode: false };
-  setDefaults(usual, server);
-  const before = new Map(allDirectives(usual).map(([name, words]) => [name, words.join(' ')]));
-  const changed = allDirectives(config).filter(([name, words]) => before.get(name) !== words.join(' '));
-  // Users stand in lines of their own, wherever they were written.
+  const defaults = { ...defaultRedisConfig(), protectedMode: false };
+  setDefaults(defaults, server);
+  const defaultValues = new Map(allDirectives(defaults).map(([name, words]) => [name, words.join(' ')]));
+  const changed = allDirectives(config).filter(
+    ([name, words]) => defaultValues.get(name) !== words.join(' '),
+  );
+  // Users are written as `user` lines even if they came from an ACL file, so `aclfile` is dropped.
   const shown = config.users.length === 0 ? changed : changed.filter(([name]) => name !== 'aclfile');
-  shown.sort(([a], [b]) => placeOf(a) - placeOf(b));
+  shown.sort(([a], [b]) => sortRankOf(a) - sortRankOf(b));
   return [
-    ...shown.map(([name, words]) => line(name, ...words)),
-    ...config.renamedCommands.map(([command, name]) => line('rename-command', command, name)),
-    ...rememberedLines(config, new Set(before.keys())),
+    ...shown.map(([name, words]) => formatLine(name, ...words)),
+    ...config.renamedCommands.map(([command, name]) => formatLine('rename-command', command, name)),
+    ...verbatimLines(config, new Set(defaultValues.keys())),
     ...config.users.map(userLine),
   ];
 }
 
-type Option<Of> = readonly [directive: string, words: (of: Of) => readonly (string | number)[]];
+type Option<Config> = readonly [directive: string, words: (config: Config) => readonly (string | number)[]];
 
 const MASTER_OPTIONS: readonly Option<MonitoredMaster>[] = [
   ['down-after-milliseconds', ({ downAfterMs }) => [downAfterMs]],
@@ -78,17 +87,17 @@ const MASTER_OPTIONS: readonly Option<MonitoredMaster>[] = [
 
 function masterLines(master: MonitoredMaster): string[] {
   const { name, host, port, quorum, renamedCommands, knownReplicas, knownSentinels } = master;
-  const usual = defaultMonitoredMaster(name, host, port, quorum);
-  const options = MASTER_OPTIONS.filter(([, words]) => words(master).join() !== words(usual).join());
+  const defaults = defaultMonitoredMaster(name, host, port, quorum);
+  const options = MASTER_OPTIONS.filter(([, words]) => words(master).join() !== words(defaults).join());
   return [
-    line('sentinel', 'monitor', name, host, port, quorum),
-    ...options.map(([directive, words]) => line('sentinel', directive, name, ...words(master))),
-    ...Object.entries(renamedCommands).map((pair) => line('sentinel', 'rename-command', name, ...pair)),
+    formatLine('sentinel', 'monitor', name, host, port, quorum),
+    ...options.map(([directive, words]) => formatLine('sentinel', directive, name, ...words(master))),
+    ...Object.entries(renamedCommands).map((pair) => formatLine('sentinel', 'rename-command', name, ...pair)),
     ...knownReplicas.map((known) =>
-      line('sentinel', `known-${known.isAlias ? 'slave' : 'replica'}`, name, known.host, known.port),
+      formatLine('sentinel', `known-${known.isAlias ? 'slave' : 'replica'}`, name, known.host, known.port),
     ),
     ...knownSentinels.map((known) =>
-      line('sentinel', 'known-sentinel', name, known.host, known.port, known.runId),
+      formatLine('sentinel', 'known-sentinel', name, known.host, known.port, known.runId),
     ),
   ];
 }
@@ -110,10 +119,10 @@ const SENTINEL_OPTIONS: readonly Option<SentinelNode['config']>[] = [
 ];
 
 export function sentinelLines({ config }: SentinelNode): string[] {
-  const usual = defaultSentinelConfig();
-  const options = SENTINEL_OPTIONS.filter(([, words]) => words(config).join() !== words(usual).join());
+  const defaults = defaultSentinelConfig();
+  const options = SENTINEL_OPTIONS.filter(([, words]) => words(config).join() !== words(defaults).join());
   return [
-    ...options.map(([directive, words]) => `${directive} ${line(...words(config))}`),
+    ...options.map(([directive, words]) => `${directive} ${formatLine(...words(config))}`),
     ...config.users.map(userLine),
     ...config.masters.flatMap(masterLines),
   ];

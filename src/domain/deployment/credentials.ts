@@ -1,21 +1,21 @@
-/** As whom people and applications log in at a server, as far as its configuration tells. */
+/** Derives from a node's configuration the credentials with which applications and operators log in. */
 import { type Accounts, passwordOfDigest, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER, type User } from '../../../models/acl/user.ts';
 import type { Request } from '../../../models/commands.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 
-/** Nulls: nothing is said. */
+/** A user name and a password. Each is null if the client does not send it. */
 export interface Credentials {
   readonly user: string | null;
   readonly password: string | null;
 }
 
-/** What an application wants of a server, and of a Sentinel. */
+/** The command that an application needs on a server (SET) and on a Sentinel (GET-MASTER-ADDR-BY-NAME). */
 const WRITE: Request = { kind: 'SET', key: '', value: '' };
-const ASK: Request = { kind: 'SENTINEL', words: ['get-master-addr-by-name'] };
+const GET_MASTER_ADDRESS: Request = { kind: 'SENTINEL', words: ['get-master-addr-by-name'] };
 
-/** What an operator wants besides. */
-const TASKS: readonly Request[] = [
+/** Administrative commands that an operator needs in addition. */
+const ADMIN_COMMANDS: readonly Request[] = [
   { kind: 'SENTINEL', words: ['failover'] },
   { kind: 'CONFIG GET', patterns: [] },
   { kind: 'CONFIG SET', pairs: [] },
@@ -23,13 +23,13 @@ const TASKS: readonly Request[] = [
   { kind: 'SHUTDOWN', save: null, now: false, force: false, abort: false },
 ];
 
-function tasksOf({ permissions }: User): number {
-  return TASKS.filter((task) => refuseByLimits(permissions, task) === null).length;
+function countAdminCommands({ permissions }: User): number {
+  return ADMIN_COMMANDS.filter((command) => refuseByLimits(permissions, command) === null).length;
 }
 
 function credentialsOf({ name, isOpen, passwords, digests }: User): Credentials {
   const user = name === DEFAULT_USER ? null : name;
-  // Of a user without a password any is right.
+  // A `nopass` user accepts any password, so the user name serves as one.
   if (isOpen) return { user, password: user };
   const [password = passwordOfDigest(digests[0]!)] = passwords;
   return { user, password };
@@ -39,38 +39,57 @@ function canLogIn({ isOn, isOpen, passwords, digests }: User): boolean {
   return isOn && (isOpen || passwords.length + digests.length > 0);
 }
 
-/** Users that can log in and do this; the default user first, as most clients give no name. */
-function usersFor({ users }: Accounts, need: Request): readonly User[] {
-  const able = users.filter((user) => canLogIn(user) && refuseByLimits(user.permissions, need) === null);
+/**
+ * Users that can log in and run the required command. The default user comes first, because most clients send
+ * no user name.
+ */
+function usersFor({ users }: Accounts, required: Request): readonly User[] {
+  const permitted = users.filter(
+    (user) => canLogIn(user) && refuseByLimits(user.permissions, required) === null,
+  );
   const isDefault = ({ name }: User) => name === DEFAULT_USER;
-  return [...able.filter(isDefault), ...able.filter((user) => !isDefault(user))];
+  return [...permitted.filter(isDefault), ...permitted.filter((user) => !isDefault(user))];
 }
 
-const NOBODY: Credentials = { user: null, password: null };
+const NO_CREDENTIALS: Credentials = { user: null, password: null };
 
-/** The best of those that can do what is needed; the first where several are. */
-function choose(accounts: Accounts, need: Request, worth: (user: User) => number): Credentials {
+/** Picks the highest-scoring user that can run the required command; the first one wins a tie. */
+function chooseCredentials(
+  accounts: Accounts,
+  required: Request,
+  score: (user: User) => number,
+): Credentials {
   const { users, requirepass } = accounts;
   if (!users.some(({ name }) => name === DEFAULT_USER)) {
     return { user: null, password: requirepass === '' ? null : requirepass };
   }
-  const able = usersFor(accounts, need);
-  const most = Math.max(...able.map(worth));
-  const best = able.find((user) => worth(user) === most);
-  return best === undefined ? NOBODY : credentialsOf(best);
+  const permitted = usersFor(accounts, required);
+  const maxScore = Math.max(...permitted.map(score));
+  const best = permitted.find((user) => score(user) === maxScore);
+  return best === undefined ? NO_CREDENTIALS : credentialsOf(best);
 }
 
-/** An application: the default user if it may write, else the first that may. */
+/**
+ * An application's credentials for a server: the default user if it may write, otherwise the first user that
+ * may.
+ */
 export function applicationAt(server: Accounts): Credentials {
-  return choose(server, WRITE, () => 0);
+  return chooseCredentials(server, WRITE, () => 0);
 }
 
-/** An application that asks a Sentinel for the master. */
+/** The credentials with which an application asks a Sentinel for the master's address. */
 export function askerAt(sentinel: Accounts): Credentials {
-  return choose(sentinel, ASK, () => 0);
+  return chooseCredentials(sentinel, GET_MASTER_ADDRESS, () => 0);
 }
 
-/** An operator: of those that may do the same as an application whoever may do the most. */
+/**
+ * An operator's credentials: among the users with an application's permissions, the one allowed the most
+ * administrative commands.
+ */
 export function operatorAt(node: RedisNode | SentinelNode): Credentials {
-  return choose(node.config, node.kind === 'redis' ? WRITE : ASK, tasksOf);
+  return chooseCredentials(
+    node.config,
+    node.kind === 'redis' ? WRITE : GET_MASTER_ADDRESS,
+    countAdminCommands,
+  );
 }

@@ -1,40 +1,46 @@
-/** A deployment: the machines, what runs on them, and with which configuration. The readers in this folder make it. */
+/**
+ * The deployment model: machines, the nodes that run on them, and their configuration. The loaders in
+ * src/input build it.
+ */
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { ServerVersion } from './serverVersion.ts';
 
-/** How a process's own configuration file can be rewritten. */
+/** Whether and how a process can rewrite its own configuration file. */
 export type FileMount =
-  /** Rewriting works. */
+  /** The file can be rewritten. */
   | 'writable'
-  /** A single-file mount: can be opened for writing, cannot be replaced by a rename. */
+  /** A single-file mount: the file can be opened for writing, but not replaced by a rename. */
   | 'not-replaceable'
-  /** Mounted read-only. */
+  /** The file is mounted read-only. */
   | 'read-only'
-  /** Everything stands on the command line. */
+  /** There is no file: all settings are on the command line. */
   | 'none';
 
-/** Docker's time between SIGTERM and SIGKILL. */
+/** Docker's default time between SIGTERM and SIGKILL. */
 export const DEFAULT_STOP_GRACE_MS = 10_000;
 
-/** A directive, or the name of a master that is monitored → the line that sets it. */
+/** Maps a directive, or the name of a monitored master, to the position of the line that sets it. */
 export type Lines = ReadonlyMap<string, Position>;
 
 export interface RedisNode {
   readonly kind: 'redis';
-  /** Host name: the compose service, or the name in the scenario. */
+  /** The hostname: the Compose service name, or the node's name in the scenario. */
   readonly name: string;
   readonly config: RedisConfig;
   readonly configFile: FileMount;
-  /** A script says `replicaof` once it runs, and its files do not. */
+  /**
+   * Set if a script chooses the server's master instead of its configuration files; the value says when and
+   * how.
+   */
   readonly told?: Told;
-  /** What runs there; 7.0.15 unless it is known. */
+  /** The server product and version. If unset, Redis 7.0.15 is assumed. */
   readonly server?: ServerVersion;
-  /** Time from SIGTERM to SIGKILL of a graceful stop (compose `stop_grace_period`), in ms. */
+  /** Time from SIGTERM to SIGKILL in a graceful stop (Compose `stop_grace_period`), in ms. */
   readonly stopGraceMs: number;
-  /** Where the node is described. */
+  /** Where the input files define the node. */
   readonly at: Position;
   readonly lines?: Lines;
 }
@@ -50,32 +56,38 @@ export interface SentinelNode {
   readonly lines?: Lines;
 }
 
-/** An application that asks no Sentinel. */
+/** An application that connects to one fixed server instead of asking a Sentinel for the master. */
 export interface PinnedApplication {
   readonly service: string;
-  /** The only server that it knows. */
+  /** The only server that the application knows. */
   readonly node: string;
-  /** As it is written. */
+  /** The server's address as written in the application's settings. */
   readonly address: string;
   readonly at: Position;
 }
 
-/** How nodes reach each other. */
+/** The network topology: how nodes reach each other. */
 export interface Wiring {
   /**
-   * Machine → its nodes, which share one address and one loopback device, each with a port of its own: several in one container, or
-   * on the host's network. The machine's name is a host name, theirs are not; an alias or an address of any of them is the machine's.
+   * Maps a machine to the nodes that share its address and loopback device, each on its own port: several
+   * nodes in one container, or on the host network. The machine's name is a hostname; the names of its nodes
+   * are not. An alias or address of any of these nodes refers to the machine.
    */
   readonly shared: ReadonlyMap<string, readonly string[]>;
-  /** `address:port` of the host, or `name:port` → the node that the port is published for. */
+  /** Maps a published port (the host's `address:port` or `name:port`) to the node behind it. */
   readonly published: ReadonlyMap<string, string>;
-  /** As what a node is seen that comes by way of such a port: the network's gateway. */
+  /**
+   * The network's gateway, which is the source address of connections that arrive through a published port.
+   */
   readonly gateway: string;
-  /** Node → its networks (`host`: see HOST_NETWORK); nodes without a common one cannot meet. A node that is not named is on all. */
+  /**
+   * Maps a node to its networks (for `host`, see `HOST_NETWORK`). Nodes without a common network cannot
+   * connect. An unlisted node is on all networks.
+   */
   readonly networks: ReadonlyMap<string, readonly string[]>;
 }
 
-/** One flat net. */
+/** The default topology: one flat network with one node per machine. */
 export const FLAT: Wiring = {
   shared: new Map(),
   published: new Map(),
@@ -83,7 +95,7 @@ export const FLAT: Wiring = {
   networks: new Map(),
 };
 
-/** A client library that a service of the same project is built with. */
+/** A client library that a service of the same project uses. */
 export interface UsedLibrary {
   readonly library: string;
   readonly service: string;
@@ -93,26 +105,32 @@ export interface Deployment {
   readonly name: string;
   readonly redis: readonly RedisNode[];
   readonly sentinels: readonly SentinelNode[];
-  /** Names of groups of nodes (hosts, racks, data centres). */
+  /** Named groups of nodes (hosts, racks, data centres). */
   readonly boxes: ReadonlyMap<string, readonly string[]>;
-  /** Further host names (container names, network aliases), and addresses on further networks → the node they lead to. */
+  /**
+   * Maps additional hostnames (container names, network aliases) and addresses on additional networks to
+   * their node.
+   */
   readonly aliases: ReadonlyMap<string, string>;
-  /** Node → its IPv4 address, where one is fixed. */
+  /** Maps a node to its IPv4 address, if that is fixed. */
   readonly addresses: ReadonlyMap<string, string>;
-  /** Nodes are containers: the name of one that does not run is gone. */
+  /** True if the nodes are containers, whose hostnames do not resolve while they are stopped. */
   readonly containers: boolean;
-  /** But for pods, whose names Kubernetes knows while their servers are down (`publishNotReadyAddresses`). */
+  /**
+   * Set for Kubernetes pods, whose hostnames resolve even while their servers are down
+   * (`publishNotReadyAddresses`).
+   */
   readonly keepsNames?: true;
-  /** Where the network is more than one flat net of machines with one node each. */
+  /** How the topology differs from one flat network with one node per machine. */
   readonly wiring: Wiring;
-  /** Left out where none is known. */
+  /** Client libraries detected in the project. Omitted if there are none. */
   readonly libraries?: readonly UsedLibrary[];
   readonly pinned?: readonly PinnedApplication[];
-  /** Warnings and notes: directives that are not modelled, services passed over, and the like. */
+  /** Warnings and notes from loading, such as unmodelled directives and skipped services. */
   readonly notes: readonly Diagnostic[];
 }
 
-/** The greatest of a setting over all masters of all Sentinels, in ms; 0 without any. */
+/** The maximum of a setting over all masters of all Sentinels, in ms; 0 if no master is monitored. */
 export function greatest({ sentinels }: Deployment, setting: 'downAfterMs' | 'failoverTimeoutMs'): number {
   const values = sentinels.flatMap(({ config }) => config.masters.map((master) => master[setting]));
   return Math.max(0, ...values);

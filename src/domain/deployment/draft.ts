@@ -1,4 +1,7 @@
-/** A deployment while it is put together: its nodes with the lines that configured them. */
+/**
+ * A deployment that is parsed but not yet validated: its nodes, with the configuration lines that define
+ * them.
+ */
 
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { RedisNode, SentinelNode, Wiring } from './deployment.ts';
@@ -8,11 +11,13 @@ import { nodeAt, type Place } from './whereabouts.ts';
 
 export interface RedisDraft {
   readonly node: RedisNode;
+  /** The configuration line that set each directive. */
   readonly places: Places;
 }
 
 export interface SentinelDraft {
   readonly node: SentinelNode;
+  /** The configuration line that set each directive. */
   readonly places: SentinelPlaces;
 }
 
@@ -23,27 +28,27 @@ export interface DeploymentDraft {
   readonly aliases: ReadonlyMap<string, string>;
   readonly addresses: ReadonlyMap<string, string>;
   readonly wiring: Wiring;
-  /** Nodes whose configuration cannot be read: nobody knows where they would listen. */
+  /** Nodes whose configuration cannot be read, so that their ports are unknown. */
   readonly unread?: readonly string[];
   readonly problems: Problems;
 }
 
-/** The name of the node that answers at a host and a port, seen from the node `from`; null: none. */
-export function nodeOfHost(draft: DeploymentDraft, place: Place, from: string): string | null {
+/** The name of the node that the node `from` reaches at a host and port. Null if there is none. */
+export function nodeOfHost(draft: DeploymentDraft, endpoint: Place, from: string): string | null {
   const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
-  return nodeAt(place, from, nodes, draft);
+  return nodeAt(endpoint, from, nodes, draft);
 }
 
-/** The server that answers at a host and a port, seen from the node `from`. */
-export function redisAt(draft: DeploymentDraft, place: Place, from: string): RedisDraft | undefined {
-  const name = nodeOfHost(draft, place, from);
+/** The Redis server that the node `from` reaches at a host and port. */
+export function redisAt(draft: DeploymentDraft, endpoint: Place, from: string): RedisDraft | undefined {
+  const name = nodeOfHost(draft, endpoint, from);
   return draft.redis.find(({ node }) => node.name === name);
 }
 
-/** By which Docker knows a container, too, and no person. */
+/** Matches a short container id, which Docker resolves as a hostname but users do not write. */
 const CONTAINER_ID = /^[0-9a-f]{12}$/;
 
-/** What could stand for a server, for suggestions; names that Docker makes of another are left out. */
+/** Server names and aliases to suggest for a mistyped hostname. Omits the aliases that Docker generates. */
 export function serverNames(draft: DeploymentDraft): readonly string[] {
   const names = draft.redis.map(({ node }) => node.name);
   const others = [...draft.aliases].filter(

@@ -1,18 +1,22 @@
 /**
- * Files from two times: the Sentinels noted whom they promoted, and the servers start with the roles that they had before. So a replica is
- * watched as the master, and nobody finds one until the Sentinels have replaced it. From then on all is as if they had named the first
- * master, and so it is played.
+ * Handles Sentinel files that were rewritten after a failover while the servers still start with their
+ * original roles. The Sentinels then monitor a replica as the master, and clients find no master until the
+ * Sentinels fail over. After that the deployment behaves as if the files named the original master, so it is
+ * simulated that way.
  */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { addWarning } from '../../util/parsing/problems.ts';
 import { setting } from '../../util/text/numbers.ts';
 import { type DeploymentDraft, nodeOfHost, type RedisDraft, redisAt, type SentinelDraft } from './draft.ts';
 
-/** A master that calls itself a replica counts as down so long after down-after-milliseconds (S-SDOWN-5). */
-const DOUBT_MS = 20_000;
+/**
+ * A master that reports itself as a replica is marked as down after down-after-milliseconds plus this delay
+ * (S-SDOWN-5).
+ */
+const ROLE_MISMATCH_DELAY_MS = 20_000;
 
-/** The server that a chain of replicas ends at; undefined: it leads nowhere. */
-function firstOf(draft: DeploymentDraft, server: RedisDraft): RedisDraft | undefined {
+/** The master at the top of a server's replication chain. Undefined if the chain is broken or circular. */
+function findRootMaster(draft: DeploymentDraft, server: RedisDraft): RedisDraft | undefined {
   let current: RedisDraft | undefined = server;
   for (let steps = 0; current !== undefined && steps < draft.redis.length; steps++) {
     const { name, config }: RedisDraft['node'] = current.node;
@@ -22,54 +26,64 @@ function firstOf(draft: DeploymentDraft, server: RedisDraft): RedisDraft | undef
   return undefined;
 }
 
-interface Outdated {
+interface OutdatedMonitor {
   readonly sentinel: SentinelDraft;
   readonly master: MonitoredMaster;
-  readonly watched: RedisDraft;
-  readonly first: RedisDraft;
+  readonly monitored: RedisDraft;
+  readonly original: RedisDraft;
 }
 
-/** Only a Sentinel that knows the first master as a replica has been through a failover. */
-function outdated(draft: DeploymentDraft, sentinel: SentinelDraft, master: MonitoredMaster): Outdated | null {
+/**
+ * Detects a Sentinel file written after a failover: it monitors a replica and lists the original master as a
+ * known replica.
+ */
+function findOutdatedMonitor(
+  draft: DeploymentDraft,
+  sentinel: SentinelDraft,
+  master: MonitoredMaster,
+): OutdatedMonitor | null {
   const { name } = sentinel.node;
-  const watched = redisAt(draft, master, name);
-  const first = watched && firstOf(draft, watched);
-  if (watched === undefined || first === undefined || first === watched) return null;
-  const isKnown = master.knownReplicas.some((known) => nodeOfHost(draft, known, name) === first.node.name);
-  return isKnown ? { sentinel, master, watched, first } : null;
+  const monitored = redisAt(draft, master, name);
+  const original = monitored && findRootMaster(draft, monitored);
+  if (monitored === undefined || original === undefined || original === monitored) return null;
+  const isKnown = master.knownReplicas.some((known) => nodeOfHost(draft, known, name) === original.node.name);
+  return isKnown ? { sentinel, master, monitored, original } : null;
 }
 
-function withFirst(draft: DeploymentDraft, { sentinel, master, first }: Outdated): MonitoredMaster {
+function withOriginalMaster(
+  draft: DeploymentDraft,
+  { sentinel, master, original }: OutdatedMonitor,
+): MonitoredMaster {
   const { host, port, knownReplicas } = master;
-  const isFirst = (known: { readonly host: string; readonly port: number }) =>
-    nodeOfHost(draft, known, sentinel.node.name) === first.node.name;
-  const others = knownReplicas.filter((known) => !isFirst(known));
-  return { ...master, ...knownReplicas.find(isFirst)!, knownReplicas: [...others, { host, port }] };
+  const isOriginal = (known: { readonly host: string; readonly port: number }) =>
+    nodeOfHost(draft, known, sentinel.node.name) === original.node.name;
+  const others = knownReplicas.filter((known) => !isOriginal(known));
+  return { ...master, ...knownReplicas.find(isOriginal)!, knownReplicas: [...others, { host, port }] };
 }
 
 export function withFirstMasters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   const found = draft.sentinels.flatMap((sentinel) =>
-    sentinel.node.config.masters.flatMap((master) => outdated(draft, sentinel, master) ?? []),
+    sentinel.node.config.masters.flatMap((master) => findOutdatedMonitor(draft, sentinel, master) ?? []),
   );
-  const [one] = found;
-  if (one === undefined) return draft;
-  const { sentinel, master, watched, first } = one;
-  const away = setting(master.downAfterMs + DOUBT_MS);
-  const place = sentinel.places.get(master.name);
+  const [example] = found;
+  if (example === undefined) return draft;
+  const { sentinel, master, monitored, original } = example;
+  const downtime = setting(master.downAfterMs + ROLE_MISMATCH_DELAY_MS);
+  const line = sentinel.places.get(master.name);
   addWarning(
     draft.problems,
-    place?.at ?? sentinel.node.at,
-    `the files of the Sentinels are from after a failover: they name ${watched.node.name} as the master, which starts as a replica of ${first.node.name}. So nobody finds a master in the first ${away}, until they have replaced it`,
+    line?.at ?? sentinel.node.at,
+    `the files of the Sentinels are from after a failover: they name ${monitored.node.name} as the master, which starts as a replica of ${original.node.name}. So nobody finds a master in the first ${downtime}, until they have replaced it`,
     {
-      found: place?.text ?? '',
-      hint: `name ${first.node.name} in sentinel monitor, and take out the lines that Sentinel added`,
+      found: line?.text ?? '',
+      hint: `name ${original.node.name} in sentinel monitor, and take out the lines that Sentinel added`,
       rule: 'roles-outdated',
     },
   );
   const sentinels = draft.sentinels.map((each) => {
-    const masters = each.node.config.masters.map((watchedHere) => {
-      const own = found.find((it) => it.sentinel === each && it.master === watchedHere);
-      return own === undefined ? watchedHere : withFirst(draft, own);
+    const masters = each.node.config.masters.map((monitoredMaster) => {
+      const own = found.find((it) => it.sentinel === each && it.master === monitoredMaster);
+      return own === undefined ? monitoredMaster : withOriginalMaster(draft, own);
     });
     return { ...each, node: { ...each.node, config: { ...each.node.config, masters } } };
   });

@@ -1,4 +1,6 @@
-/** A fixed address that is written twice leads to one of the two nodes only. */
+/**
+ * Reports a fixed address that is not IPv4, or that two machines share: only one of them would be reachable.
+ */
 import { isIP } from 'node:net';
 import { addError } from '../../util/parsing/problems.ts';
 import type { DeploymentDraft } from './draft.ts';

@@ -1,41 +1,49 @@
-/** Groups of servers, a master and all that follow it, and which of them Sentinels watch. */
+/** Replication groups (a master and its direct and chained replicas), and which of them Sentinels monitor. */
 import type { DeploymentDraft, RedisDraft } from './draft.ts';
 
-/** Redis node → the node that its `replicaof` leads to. */
+/** Maps a replica's name to the name of the node that its `replicaof` points to. */
 export type Follows = ReadonlyMap<string, string>;
 
-/** The nodes of the circle that a walk along `follows` from `start` runs into; empty if it ends. */
-export function circleFrom(start: string, follows: Follows): readonly string[] {
+/**
+ * The nodes of the replication cycle that is reached by following masters from `start`. Empty if there is no
+ * cycle.
+ */
+export function circleFrom(start: string, masterByReplica: Follows): readonly string[] {
   const path: string[] = [];
-  for (let node: string | undefined = start; node !== undefined; node = follows.get(node)) {
+  for (let node: string | undefined = start; node !== undefined; node = masterByReplica.get(node)) {
     if (path.includes(node)) return path.slice(path.indexOf(node));
     path.push(node);
   }
   return [];
 }
 
-/** Null: it is in a circle, or follows one. */
-function rootOf(node: string, follows: Follows): string | null {
-  if (circleFrom(node, follows).length > 0) return null;
-  const master = follows.get(node);
-  return master === undefined ? node : rootOf(master, follows);
+/** The master at the top of a node's replication chain. Null if the chain runs into a cycle. */
+function rootOf(node: string, masterByReplica: Follows): string | null {
+  if (circleFrom(node, masterByReplica).length > 0) return null;
+  const master = masterByReplica.get(node);
+  return master === undefined ? node : rootOf(master, masterByReplica);
 }
 
-/** The groups that no Sentinel watches, the master first; where none is watched, all but the largest. */
+/**
+ * The groups that no Sentinel monitors, each with its master first. If no group is monitored, all but the
+ * largest.
+ */
 export function unwatchedGroups(
   { redis }: DeploymentDraft,
-  follows: Follows,
+  masterByReplica: Follows,
   monitored: ReadonlySet<string>,
 ): readonly (readonly RedisDraft[])[] {
   const groups = redis
     .filter(({ node }) => node.config.replicaof === null)
     .map((master) => [
       master,
-      ...redis.filter((each) => each !== master && rootOf(each.node.name, follows) === master.node.name),
+      ...redis.filter(
+        (each) => each !== master && rootOf(each.node.name, masterByReplica) === master.node.name,
+      ),
     ]);
-  const unwatched = groups.filter((group) => !group.some(({ node }) => monitored.has(node.name)));
-  if (unwatched.length < groups.length) return unwatched;
-  const most = Math.max(...groups.map(({ length }) => length));
-  const largest = groups.find(({ length }) => length === most);
+  const unmonitored = groups.filter((group) => !group.some(({ node }) => monitored.has(node.name)));
+  if (unmonitored.length < groups.length) return unmonitored;
+  const maxSize = Math.max(...groups.map(({ length }) => length));
+  const largest = groups.find(({ length }) => length === maxSize);
   return groups.filter((group) => group !== largest);
 }

@@ -1,44 +1,53 @@
-/** What is said about a deployment beside its path: options of a command, or keys beside `path` in a scenario's `deployment`. */
+/**
+ * Options for loading a deployment. They come from the command line, or from the keys next to `path` in a
+ * scenario's `deployment`.
+ */
 import type { Change } from './changes.ts';
 
-/** `--set run.cache=off` → `run.cache`, `off`. */
+/** One `--set` option: `--set run.cache=off` has the key `run.cache` and the value `off`. */
 export interface Setting {
   readonly key: string;
   readonly value: string;
 }
 
 export interface LoadOptions {
-  /** Further compose files, each over those before it. */
+  /** Additional Compose files; each overrides the earlier ones. */
   readonly file?: readonly string[];
-  /** Values of `x-sentinelsim`. */
+  /** Values for the `x-sentinelsim` Compose extension. */
   readonly set?: readonly Setting[];
-  /** Where the nodes of a folder of configuration files run. */
+  /** The hosts on which the nodes of a folder of configuration files run. */
   readonly hosts?: Hosts;
-  /** What is to be otherwise than the files say. */
+  /** Overrides of the settings in the files. */
   readonly change?: readonly Change[];
-  /** What has one plain mend and keeps Sentinels from starting is mended: for whoever has told of it and goes on. */
+  /**
+   * Loads the deployment as if startup errors with one obvious fix were fixed. For callers that have reported
+   * these errors and continue.
+   */
   readonly asIfMended?: true;
-  /** A deployment without Sentinels will do. */
+  /** Accepts a deployment without Sentinels. */
   readonly sentinelsOptional?: true;
 }
 
-/** The options of a command that say the same. */
+/** Converts load options to the equivalent command-line arguments. */
 export function readingWords({
   file = [],
   set = [],
   hosts = new Map(),
   change = [],
 }: LoadOptions): readonly string[] {
-  const places = [...hosts].map(([name, host]) => `${name}=${host}`).join(',');
+  const hostList = [...hosts].map(([name, host]) => `${name}=${host}`).join(',');
   return [
     ...file.flatMap((each) => ['--file', each]),
     ...set.flatMap(({ key, value }) => ['--set', `${key}=${value}`]),
-    ...(places === '' ? [] : ['--hosts', places]),
+    ...(hostList === '' ? [] : ['--hosts', hostList]),
     ...change.flatMap(({ name, value }) => ['--change', `${name}=${value}`]),
   ];
 }
 
-/** The keys of a scenario's `deployment` that say the same; `pathOf` gives a path as it is written there. */
+/**
+ * Converts load options to the equivalent keys of a scenario's `deployment`. `pathOf` formats a path for the
+ * scenario file.
+ */
 export function readingValue(
   { file = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
   pathOf: (path: string) => string,
@@ -53,5 +62,5 @@ export function readingValue(
   };
 }
 
-/** Node or folder → address or host name. */
+/** Maps a node or folder name to an address or hostname. */
 export type Hosts = ReadonlyMap<string, string>;

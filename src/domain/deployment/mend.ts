@@ -1,21 +1,24 @@
-/** A deployment whose Sentinels do not start, as it is once its owner has mended what has one plain mend. */
+/**
+ * Treats Sentinel startup errors that have one obvious fix as fixed, so that the deployment can still be
+ * loaded.
+ */
 
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { DeploymentDraft } from './draft.ts';
 
-const MENDED = new Set(['hostname-not-resolved', 'sentinel-config-not-writable', 'tls-one-sided']);
+const FIXABLE_RULES = new Set(['hostname-not-resolved', 'sentinel-config-not-writable', 'tls-one-sided']);
 
-/** Whether something keeps it from starting that has no plain mend. */
+/** Whether any error remains that has no obvious fix. */
 export function hasOtherErrors(problems: Problems): boolean {
-  return problems.some(({ severity, rule = '' }) => severity === 'error' && !MENDED.has(rule));
+  return problems.some(({ severity, rule = '' }) => severity === 'error' && !FIXABLE_RULES.has(rule));
 }
 
 export function forgetMended(problems: Problems): void {
-  const left = problems.filter(({ rule = '' }) => !MENDED.has(rule));
-  problems.splice(0, problems.length, ...left);
+  const remaining = problems.filter(({ rule = '' }) => !FIXABLE_RULES.has(rule));
+  problems.splice(0, problems.length, ...remaining);
 }
 
-/** Sentinels look names up. */
+/** Turns on `resolve-hostnames` for every Sentinel. */
 export function withNames(draft: DeploymentDraft): DeploymentDraft {
   const sentinels = draft.sentinels.map(({ node, places }) => ({
     node: { ...node, config: { ...node.config, resolveHostnames: true } },

@@ -1,4 +1,6 @@
-/** Lines that name a node by host and port, and the server that each leads to. */
+/**
+ * Resolves configuration lines that refer to a server by host and port, and explains why a reference fails.
+ */
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -7,11 +9,11 @@ import { FLAT, type RedisNode } from './deployment.ts';
 import { type DeploymentDraft, nodeOfHost } from './draft.ts';
 import { isPublished, machineOf, type Place } from './whereabouts.ts';
 
-/** A line that names a host and a port. */
+/** A configuration line that refers to a host and port. */
 export interface Mention {
-  /** The node whose line it is. */
+  /** The node whose configuration contains the line. */
   readonly from: string;
-  readonly place: Place;
+  readonly endpoint: Place;
   readonly hostAt: Position;
   readonly portAt: Position;
   readonly line: string;
@@ -19,33 +21,36 @@ export interface Mention {
 
 export function mention(
   from: string,
-  place: Place,
+  endpoint: Place,
   line: { at: Position; text: string; words: readonly { column: number }[] } | undefined,
-  word: number,
-  otherwise: Position,
+  hostWordIndex: number,
+  defaultPosition: Position,
 ): Mention {
   const at = (index: number, fallback: Position) => {
     const column = line?.words[index]?.column;
     return line === undefined || column === undefined ? fallback : { ...line.at, column };
   };
-  const hostAt = at(word, otherwise);
-  return { from, place, hostAt, portAt: at(word + 1, hostAt), line: line?.text ?? '' };
+  const hostAt = at(hostWordIndex, defaultPosition);
+  return { from, endpoint, hostAt, portAt: at(hostWordIndex + 1, hostAt), line: line?.text ?? '' };
 }
 
-/** The Redis node that is meant; one that listens elsewhere is told of. */
-export function serverAt(draft: DeploymentDraft, { from, place, portAt, line }: Mention): RedisNode | null {
-  const name = nodeOfHost(draft, place, from);
+/** The Redis node that a line refers to, or null. Warns if that node listens on a different port. */
+export function serverAt(
+  draft: DeploymentDraft,
+  { from, endpoint, portAt, line }: Mention,
+): RedisNode | null {
+  const name = nodeOfHost(draft, endpoint, from);
   const server = draft.redis.find(({ node }) => node.name === name)?.node;
   if (server === undefined) return null;
   const { port } = server.config;
-  if (port !== place.port && !isPublished(server.name, place.port, draft.wiring)) {
+  if (port !== endpoint.port && !isPublished(server.name, endpoint.port, draft.wiring)) {
     addWarning(
       draft.problems,
       portAt,
-      `${server.name} listens on port ${port}, and nobody answers on ${place.port}`,
+      `${server.name} listens on port ${port}, and nobody answers on ${endpoint.port}`,
       {
         found: line,
-        hint: `write ${place.host} ${port}`,
+        hint: `write ${endpoint.host} ${port}`,
         rule: draft.sentinels.some(({ node }) => node.name === from)
           ? 'master-not-found'
           : 'replica-unusable',
@@ -55,36 +60,42 @@ export function serverAt(draft: DeploymentDraft, { from, place, portAt, line }: 
   return server;
 }
 
-/** Whether a Redis is there, and only the networks keep the two apart. */
-function isApart(draft: DeploymentDraft, { from, place }: Mention): boolean {
+/** Whether a node exists at the address and is unreachable only because there is no common network. */
+function lacksCommonNetwork(draft: DeploymentDraft, { from, endpoint }: Mention): boolean {
   const joined = { ...draft, wiring: { ...draft.wiring, networks: FLAT.networks } };
-  return nodeOfHost(joined, place, from) !== null;
+  return nodeOfHost(joined, endpoint, from) !== null;
 }
 
-/** The address that is taken for the host's, where another is named; undefined: none is, or this one is too. */
-function hostBeside({ wiring }: DeploymentDraft, named: string): string | undefined {
-  const hosts = [...wiring.published.keys()].map((place) => place.slice(0, place.lastIndexOf(':')));
+/** The address assumed for the Docker host, if `named` is a different IP address. Otherwise undefined. */
+function findOtherHostAddress({ wiring }: DeploymentDraft, named: string): string | undefined {
+  const hosts = [...wiring.published.keys()].map((hostPort) => hostPort.slice(0, hostPort.lastIndexOf(':')));
   return isNumeric(named) && !hosts.includes(named) ? hosts.find(isNumeric) : undefined;
 }
 
-/** Why no Redis answers there, and the way out; `hint` is that of a place that is wrong. */
+/**
+ * Explains why no Redis server answers at the referenced address and suggests a fix. `hint` is the default
+ * fix for a wrong address.
+ */
 export function whyNobody(
   draft: DeploymentDraft,
-  line: Mention,
+  reference: Mention,
   hint: string,
 ): { readonly why: string; readonly hint: string } {
-  const { from, place } = line;
-  const { host, port } = place;
+  const { from, endpoint } = reference;
+  const { host, port } = endpoint;
   if (host === '') return { why: 'no host is named', hint: 'a variable may have no value there' };
   if (isLoopback(host)) {
     const own = machineOf(from, draft.wiring) === HOST_NETWORK ? 'the host' : `${from}'s own container`;
     return { why: `${host} is ${own}, where no Redis listens on port ${port}`, hint };
   }
-  if (isApart(draft, line))
+  if (lacksCommonNetwork(draft, reference))
     return { why: `${host} and ${from} have no network in common`, hint: 'put both on one network' };
   const why = `${host} is not a Redis node of this deployment`;
-  const here = hostBeside(draft, host);
-  return here === undefined
+  const hostAddress = findOtherHostAddress(draft, host);
+  return hostAddress === undefined
     ? { why, hint }
-    : { why: `${why}, as ${here} is taken for this machine`, hint: `write ${here}, if that is right` };
+    : {
+        why: `${why}, as ${hostAddress} is taken for this machine`,
+        hint: `write ${hostAddress}, if that is right`,
+      };
 }

@@ -1,19 +1,22 @@
-/** The line by which a Sentinel finds a master, for advice. */
+/** Builds the `sentinel monitor` line that hints suggest. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 import { resolvesOnce } from './versions.ts';
 import { addressOf, machineOf, type Whereabouts } from './whereabouts.ts';
 
-/** Neighbours find each other at 127.0.0.1; a name will do where the Sentinel looks names up. */
+/**
+ * Uses 127.0.0.1 for a master on the same machine, else its fixed address, else its hostname. Adds
+ * `resolve-hostnames` advice if needed.
+ */
 export function monitorLine(
   { name: sentinel, config, server }: SentinelNode,
   { name, quorum }: Pick<MonitoredMaster, 'name' | 'quorum'>,
   master: RedisNode,
-  known: Whereabouts,
+  addressing: Whereabouts,
 ): string {
-  const [own, other] = [sentinel, master.name].map((node) => machineOf(node, known.wiring));
-  const address = own === other ? '127.0.0.1' : addressOf(other!, known);
+  const [own, other] = [sentinel, master.name].map((node) => machineOf(node, addressing.wiring));
+  const address = own === other ? '127.0.0.1' : addressOf(other!, addressing);
   const line = `sentinel monitor ${name} ${address ?? master.name} ${master.config.port} ${quorum}`;
-  const isEnough = address !== undefined || config.resolveHostnames || resolvesOnce(server);
-  return isEnough ? line : `${line}, and above it: sentinel resolve-hostnames yes`;
+  const canResolve = address !== undefined || config.resolveHostnames || resolvesOnce(server);
+  return canResolve ? line : `${line}, and above it: sentinel resolve-hostnames yes`;
 }

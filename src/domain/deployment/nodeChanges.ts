@@ -1,7 +1,9 @@
-/** A deployment with other nodes: more or fewer of a kind, without one, or on other machines. */
+/**
+ * Changes the nodes of a deployment: sets the number of replicas, Sentinels or machines, or removes a node.
+ */
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 
-/** Why a change cannot be made: in Redis's words where it is Redis that refuses. */
+/** Why a change is rejected. Quotes Redis's error message if Redis would reject it. */
 export interface ChangeRefusal {
   readonly message: string;
   readonly expected: string;
@@ -9,30 +11,30 @@ export interface ChangeRefusal {
 
 export type Changed = { readonly deployment: Deployment } | { readonly refusal: ChangeRefusal };
 
-type Counter = (deployment: Deployment, count: number) => Changed;
+type CountSetter = (deployment: Deployment, count: number) => Changed;
 
 export function refuse(message: string, expected: string): Changed {
   return { refusal: { message, expected } };
 }
 
-/** `redis-replica-2` → `redis-replica-3`, if nobody is called so. */
-function freeName(like: string, taken: readonly string[]): string {
-  const stem = like.replace(/-?\d+$/, '');
+/** The first unused numbered name with the same stem: `redis-replica-2` → `redis-replica-3`. */
+function nextFreeName(template: string, taken: readonly string[]): string {
+  const stem = template.replace(/-?\d+$/, '');
   for (let number = 1; ; number++) if (!taken.includes(`${stem}-${number}`)) return `${stem}-${number}`;
 }
 
-function more<Node extends RedisNode | SentinelNode>(
+function padWithCopies<Node extends RedisNode | SentinelNode>(
   nodes: readonly Node[],
-  like: Node,
+  template: Node,
   count: number,
   taken: readonly string[],
 ): Node[] {
   const all = [...nodes];
   const names = [...taken];
   while (all.length < count) {
-    const name = freeName(like.name, names);
+    const name = nextFreeName(template.name, names);
     names.push(name);
-    all.push({ ...like, name });
+    all.push({ ...template, name });
   }
   return all;
 }
@@ -42,19 +44,22 @@ const namesOf = ({ redis, sentinels, boxes }: Deployment) => [
   ...boxes.keys(),
 ];
 
-/** Without the nodes that are gone. */
+/** Replaces the deployment's nodes and drops the removed ones from the host groups. */
 export function onlyWith(deployment: Deployment, nodes: Pick<Deployment, 'redis' | 'sentinels'>): Deployment {
   const names = new Set([...nodes.redis, ...nodes.sentinels].map(({ name }) => name));
   const boxes = [...deployment.boxes].map(
-    ([box, members]) => [box, members.filter((name) => names.has(name))] as const,
+    ([group, members]) => [group, members.filter((name) => names.has(name))] as const,
   );
   return { ...deployment, ...nodes, boxes: new Map(boxes.filter(([, members]) => members.length > 0)) };
 }
 
-const withValues = <Value>(map: ReadonlyMap<string, Value>, keep: (value: Value, key: string) => boolean) =>
+const filterMap = <Value>(map: ReadonlyMap<string, Value>, keep: (value: Value, key: string) => boolean) =>
   new Map([...map].filter(([key, value]) => keep(value, key)));
 
-/** As if this node had never been there. Others may still name it in their configurations. */
+/**
+ * Removes a node with its aliases, addresses and ports. The configurations of other nodes may still refer to
+ * it.
+ */
 export function withoutNode(deployment: Deployment, name: string): Deployment {
   const { aliases, addresses, wiring } = deployment;
   const isOther = (each: string) => each !== name;
@@ -65,13 +70,13 @@ export function withoutNode(deployment: Deployment, name: string): Deployment {
   });
   return {
     ...rest,
-    aliases: withValues(aliases, isOther),
-    addresses: withValues(addresses, (_, node) => isOther(node)),
+    aliases: filterMap(aliases, isOther),
+    addresses: filterMap(addresses, (_, node) => isOther(node)),
     wiring: {
       ...wiring,
-      shared: withValues(shared, (nodes) => nodes.length > 0),
-      published: withValues(wiring.published, isOther),
-      networks: withValues(wiring.networks, (_, node) => isOther(node)),
+      shared: filterMap(shared, (nodes) => nodes.length > 0),
+      published: filterMap(wiring.published, isOther),
+      networks: filterMap(wiring.networks, (_, node) => isOther(node)),
     },
   };
 }
@@ -80,53 +85,58 @@ function withReplicas(deployment: Deployment, count: number): Changed {
   const { redis, sentinels } = deployment;
   const masters = redis.filter(({ config }) => config.replicaof === null);
   const replicas = redis.filter(({ config }) => config.replicaof !== null);
-  const [like] = replicas.slice(-1);
+  const [template] = replicas.slice(-1);
   if (masters.length !== 1) return refuse(`there are ${masters.length} masters`, 'a deployment with one');
-  if (like === undefined && count > 0) return refuse('there is no replica to copy', 'at least one replica');
+  if (template === undefined && count > 0)
+    return refuse('there is no replica to copy', 'at least one replica');
   const kept = replicas.slice(0, count);
-  const all = like === undefined ? [] : more(kept, like, count, namesOf(deployment));
+  const all = template === undefined ? [] : padWithCopies(kept, template, count, namesOf(deployment));
   return { deployment: onlyWith(deployment, { redis: [...masters, ...all], sentinels }) };
 }
 
 function withSentinels(deployment: Deployment, count: number): Changed {
   const { redis, sentinels } = deployment;
-  const [like] = sentinels.slice(-1);
-  if (like === undefined && count > 0) return refuse('there is no Sentinel to copy', 'at least one Sentinel');
+  const [template] = sentinels.slice(-1);
+  if (template === undefined && count > 0)
+    return refuse('there is no Sentinel to copy', 'at least one Sentinel');
   const kept = sentinels.slice(0, count);
-  // Who copied a file with `myid` would have one Sentinel, known to nobody.
-  const copied = like === undefined ? undefined : { ...like, config: { ...like.config, myId: '' } };
-  const all = copied === undefined ? [] : more(kept, copied, count, namesOf(deployment));
+  // Copies must not share `myid`: Sentinels with the same id count as one and do not discover each other.
+  const copied =
+    template === undefined ? undefined : { ...template, config: { ...template.config, myId: '' } };
+  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesOf(deployment));
   return { deployment: onlyWith(deployment, { redis, sentinels: all }) };
 }
 
-/** Servers and Sentinels go round the machines, each kind from the first one on. */
-function overMachines(deployment: Deployment, count: number): Changed {
+/** Spreads servers and Sentinels round-robin over the machines, starting each kind at the first machine. */
+function spreadOverMachines(deployment: Deployment, count: number): Changed {
   if (count === 0) return refuse('nothing runs on no machine', 'at least 1');
   const machines = Array.from({ length: count }, (): string[] => []);
   for (const nodes of [deployment.redis, deployment.sentinels])
-    for (const [place, { name }] of nodes.entries()) machines[place % count]!.push(name);
+    for (const [index, { name }] of nodes.entries()) machines[index % count]!.push(name);
   const boxes = machines.filter((nodes) => nodes.length > 0);
   return {
     deployment: {
       ...deployment,
-      boxes: new Map(boxes.map((nodes, place) => [`machine-${place + 1}`, nodes])),
+      boxes: new Map(boxes.map((nodes, index) => [`machine-${index + 1}`, nodes])),
     },
   };
 }
 
-const COUNTERS = {
+const COUNT_SETTERS = {
   replicas: withReplicas,
   sentinels: withSentinels,
-  machines: overMachines,
-} as const satisfies Record<string, Counter>;
+  machines: spreadOverMachines,
+} as const satisfies Record<string, CountSetter>;
 
-/** What there can be more or fewer of. */
-export type Counted = keyof typeof COUNTERS;
-export const COUNTED = Object.keys(COUNTERS) as Counted[];
+/** The things whose number can be changed. */
+export type Counted = keyof typeof COUNT_SETTERS;
+export const COUNTED = Object.keys(COUNT_SETTERS) as Counted[];
 
-const MOST_NODES = 20;
+const MAX_NODES = 20;
 
 export function changeCount(deployment: Deployment, name: Counted, count: number): Changed {
-  const isCount = count <= MOST_NODES;
-  return isCount ? COUNTERS[name](deployment, count) : refuse(`${name} is a number`, `0 to ${MOST_NODES}`);
+  const isValid = count <= MAX_NODES;
+  return isValid
+    ? COUNT_SETTERS[name](deployment, count)
+    : refuse(`${name} is a number`, `0 to ${MAX_NODES}`);
 }

@@ -1,7 +1,9 @@
-/** What stands in a file for an address that nobody has filled in: `192.168.1.XXX`, `<master-ip>`, `${MASTER_HOST}`. */
+/**
+ * Matches an address placeholder that was never filled in: `192.168.1.XXX`, `<master-ip>`, `${MASTER_HOST}`.
+ */
 const PLACEHOLDER = /[<>${}]|^\d+\.\d+\.|^x+(?:\.x+){3}$/i;
 
-/** Of hosts that are no addresses. */
+/** Whether a host is a placeholder. Call only for hosts that are not IP addresses, since those match too. */
 export function isPlaceholder(host: string): boolean {
   return PLACEHOLDER.test(host);
 }

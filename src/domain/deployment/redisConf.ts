@@ -1,4 +1,7 @@
-/** redis.conf lines → {@link RedisConfig}, with Redis's own refusals (R-CONF-3 to R-CONF-8). */
+/**
+ * Applies redis.conf lines to a {@link RedisConfig} and reports invalid ones with Redis's error messages
+ * (R-CONF-3 to R-CONF-8).
+ */
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import {
   BAD_DIRECTIVE,
@@ -19,10 +22,16 @@ import { applyUsers, type Reader } from './users.ts';
 import { isFrom, leavesToModules, setDefaults } from './versions.ts';
 import { broughtBy, knows, usualName, usualValue } from './versionWords.ts';
 
-/** The line that set a directive last, by the directive's main name; others under `user <name>` and `rename-command <COMMAND>`. */
+/**
+ * Maps a directive's canonical name to the last line that set it. Also has the keys `user <name>` and
+ * `rename-command <COMMAND>`.
+ */
 export type Places = Map<string, ConfLine>;
 
-/** A directive of a later version may have an older name. */
+/**
+ * The hint for an unknown directive: a spelling suggestion or, if it comes from a later version, that version
+ * and any older name.
+ */
 function hintForName(name: string): string {
   const word = name.toLowerCase();
   const version = broughtBy('redis.conf', word);
@@ -40,19 +49,19 @@ function hintFor(line: ConfLine, error: string): string {
   return '';
 }
 
-/** Errors that are no single value's. */
-const ABOUT_THE_LINE = /number of arguments|directive/i;
+/** Matches errors that concern the whole line rather than one value. */
+const LINE_LEVEL_ERROR = /number of arguments|directive/i;
 
-/** A value's error stands at the value, a trailing comment's at its `#`, any other at the line. */
-function errorPlace(line: ConfLine, error: string): Position {
+/** Points at the `#` of a trailing comment, else at the value for a value error, else at the directive. */
+function errorPosition(line: ConfLine, error: string): Position {
   const comment = line.words.find((word) => word.text.startsWith('#'));
-  const word = comment ?? line.words[ABOUT_THE_LINE.test(error) ? 0 : 1];
+  const word = comment ?? line.words[LINE_LEVEL_ERROR.test(error) ? 0 : 1];
   return { ...line.at, column: (word ?? line.words[0]!).column };
 }
 
-/** Reports that Redis would not start with this line, in Redis's words. */
+/** Reports that Redis would not start with this line, quoting Redis's error message. */
 function reportRefused(line: ConfLine, error: string, problems: Problems): void {
-  addError(problems, errorPlace(line, error), `Redis refuses the line: '${error}'`, {
+  addError(problems, errorPosition(line, error), `Redis refuses the line: '${error}'`, {
     found: line.text,
     expected: describeDirective(line.words[0]!.text),
     hint: hintFor(line, error),
@@ -60,7 +69,10 @@ function reportRefused(line: ConfLine, error: string, problems: Problems): void 
   });
 }
 
-/** R-CONF-4: the first `save` of a file drops the defaults, later ones add to it, an empty one clears. */
+/**
+ * The first `save` line replaces the defaults, later ones add save points, and an empty one clears them
+ * (R-CONF-4).
+ */
 function applySave(config: RedisConfig, args: readonly string[], first: boolean): string | null {
   const before = first ? [] : config.save;
   const error = setDirective(config, 'save', args);
@@ -71,37 +83,40 @@ function applySave(config: RedisConfig, args: readonly string[], first: boolean)
 function applyLine(
   config: RedisConfig,
   line: ConfLine,
-  places: Places,
+  directiveLines: Places,
   version: ServerVersion | undefined,
 ): string | null {
-  const [written, ...values] = line.words.map((word) => word.text) as [string, ...string[]];
-  const isKnown = knows(version, 'redis.conf', written.toLowerCase());
+  const [rawName, ...values] = line.words.map((word) => word.text) as [string, ...string[]];
+  const isKnown = knows(version, 'redis.conf', rawName.toLowerCase());
   if (isKnown === false) return BAD_DIRECTIVE;
-  const name = usualName(written.toLowerCase());
-  // `save` alone is `save ""`.
+  const name = usualName(rawName.toLowerCase());
+  // `save` without arguments means `save ""`.
   const args =
     name === 'save' && values.length === 0 ? [''] : values.map((each) => usualValue(version, name, each));
-  // Later than what is simulated: remembered, without effect.
+  // A directive newer than the simulated version is stored but has no effect.
   if (isKnown === true && canonicalDirective(name) === null) {
     config.unmodelled[name] = args.join(' ');
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
-  // Before 7.0 nothing but a pair, or nothing in quotes, had an effect.
+  // Before 7.0, `save` with a single non-empty argument was ignored.
   if (name === 'save' && args.length === 1 && args[0] !== '' && !isFrom(version, '7.0')) return null;
   const error =
     canonicalDirective(name) === 'save'
-      ? applySave(config, args, !places.has('save'))
+      ? applySave(config, args, !directiveLines.has('save'))
       : setDirective(config, name, args);
   const directive = canonicalDirective(name);
   if (error === null && directive !== null)
-    places.set(directive === 'rename-command' ? `${directive} ${args[0]!.toUpperCase()}` : directive, line);
+    directiveLines.set(
+      directive === 'rename-command' ? `${directive} ${args[0]!.toUpperCase()}` : directive,
+      line,
+    );
   return error;
 }
 
-const NO_MODULE =
+const NO_MODULE_ERROR =
   'Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
 
-/** Whether the server puts the line aside for a module to take. */
+/** Whether the server defers an unknown directive for a module to claim. */
 function isForModule({ words }: ConfLine, version: ServerVersion | undefined): boolean {
   const name = words[0]!.text.toLowerCase();
   const isKnown =
@@ -109,7 +124,10 @@ function isForModule({ words }: ConfLine, version: ServerVersion | undefined): b
   return !isKnown && words.length > 1 && leavesToModules(version, name);
 }
 
-/** A server ends where no module takes the line. A Sentinel loads none, and never looks at it again. */
+/**
+ * Reports a directive deferred for modules. A server exits if no module claims it; a Sentinel loads no
+ * modules and ignores it.
+ */
 function reportForModule(
   line: ConfLine,
   { isSentinel }: Reader,
@@ -128,27 +146,27 @@ function reportForModule(
       { ...details, hint, rule: 'setting-without-effect' },
     );
   } else if (!hasModules || !name.includes('.')) {
-    addError(problems, line.at, `Redis knows no directive ${name}, and ends: '${NO_MODULE}'`, {
+    addError(problems, line.at, `Redis knows no directive ${name}, and ends: '${NO_MODULE_ERROR}'`, {
       ...details,
       rule: 'bad-directive',
     });
   }
 }
 
-function noteUnmodelled(places: Places, problems: Problems): void {
-  for (const [directive, line] of places) {
+function noteUnmodelled(directiveLines: Places, problems: Problems): void {
+  for (const [directive, line] of directiveLines) {
     if (!MISSED.has(directive)) continue;
     addNote(problems, line.at, `${directive} has no effect in the simulation`, { found: line.text });
   }
 }
 
-/** A line about a user; one that names nobody is refused like any other. */
-function isUser({ words }: ConfLine): boolean {
+/** Whether a line declares a user. A bare `user` does not, and is rejected like any other invalid line. */
+function isUserLine({ words }: ConfLine): boolean {
   return words[0]!.text.toLowerCase() === 'user' && words.length > 1;
 }
 
 /**
- * Applies the lines in their order, as this version does (7.0.15 unless given); `config` is changed. Gives the line of each
+ * Applies the lines to `config` in order, as `version` would (default 7.0.15). Returns the line of each
  * directive that was set.
  */
 export function applyRedisLines(
@@ -158,19 +176,20 @@ export function applyRedisLines(
   version?: ServerVersion,
   isSentinel = false,
 ): Places {
-  const reader = { version, isSentinel };
-  const places: Places = new Map();
+  const serverKind = { version, isSentinel };
+  const directiveLines: Places = new Map();
   setDefaults(config, version);
-  const users = knows(version, 'redis.conf', 'user') === false ? [] : lines.filter(isUser);
+  const users = knows(version, 'redis.conf', 'user') === false ? [] : lines.filter(isUserLine);
   const forModules = lines.filter((line) => isForModule(line, version));
   for (const line of lines) {
     if (users.includes(line) || forModules.includes(line)) continue;
-    const error = applyLine(config, line, places, version);
+    const error = applyLine(config, line, directiveLines, version);
     if (error !== null) reportRefused(line, error, problems);
   }
-  for (const line of forModules) reportForModule(line, reader, places.has('loadmodule'), problems);
-  checkBind(places.get('bind'), problems);
-  const replicaof = places.get('replicaof');
+  for (const line of forModules)
+    reportForModule(line, serverKind, directiveLines.has('loadmodule'), problems);
+  checkBind(directiveLines.get('bind'), problems);
+  const replicaof = directiveLines.get('replicaof');
   if (
     replicaof !== undefined &&
     config.replicaof !== null &&
@@ -178,13 +197,13 @@ export function applyRedisLines(
   ) {
     reportRefused(replicaof, 'replicaof directive not allowed in cluster mode', problems);
   }
-  // Before 7.0 a server that is bound is not in protected mode, whatever the file says.
-  if (places.has('bind') && !isFrom(version, '7.0')) config.protectedMode = false;
-  // What is on the wire is no matter here: who answers with TLS only answers all the same.
+  // Before 7.0, a `bind` line turns protected mode off regardless of the `protected-mode` setting.
+  if (directiveLines.has('bind') && !isFrom(version, '7.0')) config.protectedMode = false;
+  // Encryption is not simulated, so a TLS-only server is treated as listening on its TLS port.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
-  noteUnmodelled(places, problems);
-  for (const [user, line] of applyUsers(config, users, places.get('aclfile'), problems, reader)) {
-    places.set(user, line);
+  noteUnmodelled(directiveLines, problems);
+  for (const [user, line] of applyUsers(config, users, directiveLines.get('aclfile'), problems, serverKind)) {
+    directiveLines.set(user, line);
   }
-  return places;
+  return directiveLines;
 }

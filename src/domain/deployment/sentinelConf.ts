@@ -1,4 +1,7 @@
-/** sentinel.conf lines → {@link SentinelConfig}, in Sentinel's three passes (S-CONF-1, R-CONF-10). */
+/**
+ * Parses sentinel.conf lines into a {@link SentinelConfig}, in the same three passes as Sentinel (S-CONF-1,
+ * R-CONF-10).
+ */
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/receiveRequest.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
@@ -24,8 +27,8 @@ import { isFrom, resolvesOnce } from './versions.ts';
 import { broughtBy, knows, usualName } from './versionWords.ts';
 
 /**
- * The line of every `monitor`, by master name; of a directive of that master under both (`down-after-milliseconds mymaster`); of
- * what concerns the whole Sentinel, under its name.
+ * Maps each setting to its line. The key is the master name for `monitor`, the directive and master name for
+ * a per-master directive (`down-after-milliseconds mymaster`), and the directive for a global one.
  */
 export type SentinelPlaces = Map<string, ConfLine>;
 
@@ -37,7 +40,7 @@ function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   if (error === UNRECOGNIZED) {
     if (word.toLowerCase() === 'can-failover') return 'Sentinel knows it no more: remove the line';
     if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return suggestion(word, SENTINEL_DIRECTIVES);
-    // `<MASTER HOST IP>` is three words.
+    // A placeholder such as `<MASTER HOST IP>` splits into several words, so the argument count is wrong.
     return word === 'monitor' && /<[^<>]*>/.test(line.text) ? FILL_IN : '';
   }
   if (error === UNRESOLVED) return isPlaceholder(line.words[3]?.text ?? '') ? FILL_IN : RESOLVE_HINT;
@@ -50,7 +53,7 @@ function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   return '';
 }
 
-function report(
+function reportRefusal(
   line: ConfLine,
   refusal: Refusal,
   draft: DraftSentinel,
@@ -61,8 +64,8 @@ function report(
   const rule = refusal.error === UNRESOLVED ? 'hostname-not-resolved' : 'bad-directive';
   const word = comment ?? line.words[Math.min(refusal.word, line.words.length - 1)]!;
   const at: Position = { ...line.at, column: word.column };
-  const said = wordsOf(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
-  addError(problems, at, `Sentinel refuses the line: '${said}'`, {
+  const message = wordsOf(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
+  addError(problems, at, `Sentinel refuses the line: '${message}'`, {
     found: line.text,
     expected: refusal.expected ?? '',
     hint: hintFor(line, refusal.error, draft),
@@ -84,7 +87,7 @@ function applyLine(pass: Pass, draft: DraftSentinel, words: readonly string[]): 
   return pass === 'monitor' ? monitor(draft, words) : setForMaster(draft, words);
 }
 
-function placeName(pass: Pass, [directive = '', master = '']: readonly string[]): string {
+function directiveKey(pass: Pass, [directive = '', master = '']: readonly string[]): string {
   return pass === 'global' ? directive.toLowerCase() : `${directive.toLowerCase()} ${master}`;
 }
 
@@ -92,7 +95,7 @@ function applyPass(
   pass: Pass,
   draft: DraftSentinel,
   lines: readonly ConfLine[],
-  places: SentinelPlaces,
+  directiveLines: SentinelPlaces,
   problems: Problems,
   refused: Set<string>,
   version: ServerVersion | undefined,
@@ -103,38 +106,41 @@ function applyPass(
     const refusal = applyLine(pass, draft, words);
     if (refusal !== null) {
       if (pass === 'monitor' && words[1] !== undefined) refused.add(words[1]);
-      const consequence = pass === 'other' && refusal.error === NO_SUCH_MASTER && refused.has(words[1]!);
-      if (!consequence) report(line, refusal, draft, problems, version);
+      const isFollowUp = pass === 'other' && refusal.error === NO_SUCH_MASTER && refused.has(words[1]!);
+      if (!isFollowUp) reportRefusal(line, refusal, draft, problems, version);
     }
-    // A master whose name is not looked up is known all the same, for whoever reads on.
+    // Record a master even if its hostname does not resolve, so that later checks can find its line.
     if (pass === 'monitor' && draft.masters.some(({ name }) => name === words[1]))
-      places.set(words[1]!, line);
-    else if (refusal === null) places.set(placeName(pass, words), line);
+      directiveLines.set(words[1]!, line);
+    else if (refusal === null) directiveLines.set(directiveKey(pass, words), line);
   }
 }
 
-/** Ordinary server lines apply to a sentinel too (S-CONF-4). */
+/** Applies the ordinary redis.conf lines, which a Sentinel also accepts (S-CONF-4). */
 function applyServerLines(
   draft: DraftSentinel,
   lines: readonly ConfLine[],
-  places: SentinelPlaces,
+  directiveLines: SentinelPlaces,
   problems: Problems,
   version: ServerVersion | undefined,
 ): void {
   const server = defaultRedisConfig();
   server.port = draft.port;
   server.protectedMode = draft.protectedMode;
-  const set = applyRedisLines(server, lines, problems, version, true);
+  const serverLines = applyRedisLines(server, lines, problems, version, true);
   checkRenamed(draft, lines, problems, version);
   draft.port = server.port;
   draft.requirepass = server.requirepass;
   draft.users = server.users;
   draft.bind = server.bind;
   draft.protectedMode = server.protectedMode;
-  for (const [name, line] of set) places.set(name, line);
+  for (const [name, line] of serverLines) directiveLines.set(name, line);
 }
 
-/** A Sentinel has few commands, and does not start when another one is renamed (R-NAME-1). */
+/**
+ * Checks `rename-command` lines. A Sentinel has few commands and does not start if any other command is
+ * renamed (R-NAME-1).
+ */
 function checkRenamed(
   draft: DraftSentinel,
   lines: readonly ConfLine[],
@@ -148,7 +154,8 @@ function checkRenamed(
       addNote(problems, line.at, 'a Sentinel keeps the names of its commands in the simulation', {
         found: line.text,
       });
-    } else report(line, { error: 'No such command in rename-command', word: 1 }, draft, problems, version);
+    } else
+      reportRefusal(line, { error: 'No such command in rename-command', word: 1 }, draft, problems, version);
   }
 }
 
@@ -156,8 +163,8 @@ function isSentinelLine(line: ConfLine): boolean {
   return line.words[0]!.text.toLowerCase() === 'sentinel';
 }
 
-/** The lines that this version knows, under the names that all versions have; others are refused. */
-function knownLines(
+/** Keeps the lines that this version supports, with canonical directive names, and reports the others. */
+function supportedLines(
   lines: readonly ConfLine[],
   problems: Problems,
   version: ServerVersion | undefined,
@@ -166,9 +173,11 @@ function knownLines(
     const [sentinel, directive, ...rest] = line.words;
     const name = directive?.text.toLowerCase() ?? '';
     if (knows(version, 'sentinel.conf', name) !== false) {
-      const usual = usualName(name);
+      const canonical = usualName(name);
       return [
-        usual === name ? line : { ...line, words: [sentinel!, { ...directive!, text: usual }, ...rest] },
+        canonical === name
+          ? line
+          : { ...line, words: [sentinel!, { ...directive!, text: canonical }, ...rest] },
       ];
     }
     addError(
@@ -186,37 +195,43 @@ function knownLines(
   });
 }
 
-/** From 5.0 until 7.2 a rewrite left `known-slave` lines alone (S-CONF-5, S-LATER-6). */
-function forgetAliases(draft: DraftSentinel): void {
+/**
+ * Drops the `known-slave` marker of known replicas. It matters only from 5.0 to before 7.2, where a rewrite
+ * keeps those lines (S-CONF-5, S-LATER-6).
+ */
+function dropAliasMarkers(draft: DraftSentinel): void {
   draft.masters = draft.masters.map((master) => ({
     ...master,
     knownReplicas: master.knownReplicas.map(({ host, port }) => ({ host, port })),
   }));
 }
 
-/** Reads the lines of one sentinel.conf as this version does, 7.0.15 unless given; what it would refuse is reported. */
+/**
+ * Parses the lines of one sentinel.conf as `version` would (default 7.0.15) and reports the lines that it
+ * would reject.
+ */
 export function readSentinelLines(
   lines: readonly ConfLine[],
   problems: Problems,
   version?: ServerVersion,
 ): { readonly config: SentinelConfig; readonly places: SentinelPlaces } {
   const draft: DraftSentinel = { ...defaultSentinelConfig(), masters: [] };
-  const places: SentinelPlaces = new Map();
+  const directiveLines: SentinelPlaces = new Map();
   applyServerLines(
     draft,
     lines.filter((line) => !isSentinelLine(line)),
-    places,
+    directiveLines,
     problems,
     version,
   );
-  const sentinelLines = knownLines(lines.filter(isSentinelLine), problems, version);
+  const sentinelLines = supportedLines(lines.filter(isSentinelLine), problems, version);
   draft.resolveHostnames = resolvesOnce(version);
-  // Lines about a master whose own line was refused are no news.
+  // Masters whose `monitor` line was rejected; follow-up errors about them are suppressed.
   const refused = new Set<string>();
   for (const pass of ['global', 'monitor', 'other'] as const) {
-    applyPass(pass, draft, sentinelLines, places, problems, refused, version);
+    applyPass(pass, draft, sentinelLines, directiveLines, problems, refused, version);
   }
   if (resolvesOnce(version)) draft.resolveHostnames = false;
-  if (isFrom(version, '7.2') || !isFrom(version, '5.0')) forgetAliases(draft);
-  return { config: draft, places };
+  if (isFrom(version, '7.2') || !isFrom(version, '5.0')) dropAliasMarkers(draft);
+  return { config: draft, places: directiveLines };
 }

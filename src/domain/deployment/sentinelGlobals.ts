@@ -1,4 +1,4 @@
-/** The directives of a Sentinel as a whole, handled in the first pass (S-CONF-1, S-CONF-2). */
+/** Parses Sentinel's global directives, which are handled in the first pass (S-CONF-1, S-CONF-2). */
 import {
   atoi,
   type DraftSentinel,
@@ -9,8 +9,8 @@ import {
 
 type Setter = (draft: DraftSentinel, value: string) => Refusal | null;
 
-/** `option` as Sentinel calls it in its refusal. */
-function yesOrNo(
+/** A setter for a yes/no directive. `option` is the directive's name in Sentinel's error message. */
+function yesNoSetter(
   field: 'denyScriptsReconfig' | 'resolveHostnames' | 'announceHostnames',
   option: string,
 ): Setter {
@@ -32,8 +32,8 @@ function setMyId(draft: DraftSentinel, value: string): Refusal | null {
   return null;
 }
 
-/** A setter that takes any text. */
-function taken(set: (draft: DraftSentinel, value: string) => void): Setter {
+/** A setter that accepts any value. */
+function anyValueSetter(set: (draft: DraftSentinel, value: string) => void): Setter {
   return (draft, value) => {
     set(draft, value);
     return null;
@@ -41,28 +41,28 @@ function taken(set: (draft: DraftSentinel, value: string) => void): Setter {
 }
 
 export const GLOBAL_DIRECTIVES: ReadonlyMap<string, Setter> = new Map([
-  ['announce-ip', taken((draft, value) => (draft.announceIp = value === '' ? null : value))],
-  ['announce-port', taken((draft, value) => (draft.announcePort = atoi(value)))],
-  ['sentinel-user', taken((draft, value) => (draft.sentinelUser = value))],
-  ['sentinel-pass', taken((draft, value) => (draft.sentinelPass = value))],
+  ['announce-ip', anyValueSetter((draft, value) => (draft.announceIp = value === '' ? null : value))],
+  ['announce-port', anyValueSetter((draft, value) => (draft.announcePort = atoi(value)))],
+  ['sentinel-user', anyValueSetter((draft, value) => (draft.sentinelUser = value))],
+  ['sentinel-pass', anyValueSetter((draft, value) => (draft.sentinelPass = value))],
   [
     'current-epoch',
-    taken((draft, value) => (draft.currentEpoch = Math.max(draft.currentEpoch, atoi(value)))),
+    anyValueSetter((draft, value) => (draft.currentEpoch = Math.max(draft.currentEpoch, atoi(value)))),
   ],
   ['myid', setMyId],
-  ['deny-scripts-reconfig', yesOrNo('denyScriptsReconfig', 'deny-scripts-reconfig options')],
-  ['resolve-hostnames', yesOrNo('resolveHostnames', 'resolve-hostnames option')],
-  ['announce-hostnames', yesOrNo('announceHostnames', 'announce-hostnames option')],
+  ['deny-scripts-reconfig', yesNoSetter('denyScriptsReconfig', 'deny-scripts-reconfig options')],
+  ['resolve-hostnames', yesNoSetter('resolveHostnames', 'resolve-hostnames option')],
+  ['announce-hostnames', yesNoSetter('announceHostnames', 'announce-hostnames option')],
 ]);
 
-/** All that may follow `sentinel`. */
+/** Every directive name that may follow `sentinel`. */
 export const SENTINEL_DIRECTIVES: readonly string[] = [
   ...GLOBAL_DIRECTIVES.keys(),
   'monitor',
   ...MASTER_DIRECTIVES,
 ];
 
-/** A global directive; `words` begin with it. */
+/** Applies a global directive. `words` starts with the directive name. */
 export function setGlobal(draft: DraftSentinel, words: readonly string[]): Refusal | null {
   const [directive = '', value] = words;
   if (value === undefined || words.length !== 2) {

@@ -1,4 +1,7 @@
-/** `sentinel monitor` and the directives that belong to one master, in Sentinel's order of checks (S-CONF-2). */
+/**
+ * Parses `sentinel monitor` and the per-master directives, validating in the same order as Sentinel
+ * (S-CONF-2).
+ */
 import { isIP } from 'node:net';
 import {
   defaultMonitoredMaster,
@@ -7,17 +10,20 @@ import {
   type SentinelConfig,
 } from '../../../models/sentinel/config.ts';
 
-/** Why a line is refused: Sentinel's text, the word at fault (0 is `sentinel`), and what would do. */
+/**
+ * Why a line is rejected: Sentinel's error message, the index of the offending word (0 is `sentinel`), and
+ * the expected input.
+ */
 export interface Refusal {
   readonly error: string;
   readonly word: number;
   readonly expected?: string;
 }
 
-/** A master record while it is read. */
+/** A mutable master record, used during parsing. */
 export type DraftMaster = { -readonly [K in keyof MonitoredMaster]: MonitoredMaster[K] };
 
-/** A sentinel's configuration while it is read. */
+/** A mutable Sentinel configuration, used during parsing. */
 export type DraftSentinel = { -readonly [K in keyof SentinelConfig]: SentinelConfig[K] } & {
   masters: DraftMaster[];
 };
@@ -26,12 +32,12 @@ export const NO_SUCH_MASTER = 'No such master with specified name.';
 export const UNRESOLVED = "Can't resolve instance hostname.";
 export const UNRECOGNIZED = 'Unrecognized sentinel configuration statement.';
 
-/** The leading digits of a text as C's `atoi` reads them; 0 if there are none. */
+/** Parses the leading digits of a string like C's `atoi`; 0 if there are none. */
 export function atoi(text: string): number {
   return Number(/^\s*([+-]?[0-9]{1,15})/.exec(text)?.[1] ?? 0) || 0;
 }
 
-/** Port and host of an address: the texts that Sentinel gives for them. */
+/** Validates a host and port with Sentinel's error messages. `word` is the index of the host in the line. */
 function checkAddress(draft: DraftSentinel, host: string, port: string, word: number): Refusal | null {
   if (atoi(port) < 0 || atoi(port) > 65_535) {
     return { error: 'Invalid port number.', word: word + 1, expected: 'a port from 0 to 65535' };
@@ -44,7 +50,7 @@ function checkAddress(draft: DraftSentinel, host: string, port: string, word: nu
   };
 }
 
-/** `monitor <name> <host> <port> <quorum>`. */
+/** Applies `monitor <name> <host> <port> <quorum>`. */
 export function monitor(draft: DraftSentinel, words: readonly string[]): Refusal | null {
   if (words.length !== 5) {
     return { error: UNRECOGNIZED, word: 1, expected: 'sentinel monitor <name> <host> <port> <quorum>' };
@@ -64,14 +70,14 @@ export function monitor(draft: DraftSentinel, words: readonly string[]): Refusal
 
 type Setter = (master: DraftMaster, args: readonly string[], draft: DraftSentinel) => Refusal | null;
 
-/** A setter with the usage that is shown when the number of words is wrong. */
+/** A per-master directive: its setter, its allowed argument counts, and the usage shown for a wrong count. */
 interface MasterDirective {
   readonly usage: string;
   readonly args: readonly number[];
   readonly set: Setter;
 }
 
-function positiveTime(field: 'downAfterMs' | 'failoverTimeoutMs'): MasterDirective {
+function positiveTimeDirective(field: 'downAfterMs' | 'failoverTimeoutMs'): MasterDirective {
   return {
     usage: '<name> <milliseconds>',
     args: [1],
@@ -115,14 +121,17 @@ function renameCommand(master: DraftMaster, [command, renamed]: readonly string[
   return null;
 }
 
-/** Also raises the current epoch. */
+/** Sets the master's config epoch and raises the current epoch to at least that value. */
 function setConfigEpoch(master: DraftMaster, [value]: readonly string[], draft: DraftSentinel): null {
   master.configEpoch = atoi(value!);
   draft.currentEpoch = Math.max(draft.currentEpoch, master.configEpoch);
   return null;
 }
 
-/** S-CONF-5: a file that has the same replica under both names does not load. */
+/**
+ * Adds a known replica. A file that lists a replica as both `known-replica` and `known-slave` does not load
+ * (S-CONF-5).
+ */
 function addReplica(
   master: DraftMaster,
   args: readonly string[],
@@ -144,7 +153,7 @@ function addReplica(
   return null;
 }
 
-/** The form without a run id is ignored. */
+/** Adds a known Sentinel. A line without a run id is ignored. */
 function addSentinel(master: DraftMaster, args: readonly string[], draft: DraftSentinel): Refusal | null {
   const [host, port, runId] = args as [string, string, string?];
   if (runId === undefined) return null;
@@ -157,7 +166,7 @@ function addSentinel(master: DraftMaster, args: readonly string[], draft: DraftS
   return null;
 }
 
-function knownReplica(isAlias: boolean): MasterDirective {
+function knownReplicaDirective(isAlias: boolean): MasterDirective {
   return {
     usage: '<name> <host> <port>',
     args: [2],
@@ -166,8 +175,8 @@ function knownReplica(isAlias: boolean): MasterDirective {
 }
 
 const DIRECTIVES: ReadonlyMap<string, MasterDirective> = new Map([
-  ['down-after-milliseconds', positiveTime('downAfterMs')],
-  ['failover-timeout', positiveTime('failoverTimeoutMs')],
+  ['down-after-milliseconds', positiveTimeDirective('downAfterMs')],
+  ['failover-timeout', positiveTimeDirective('failoverTimeoutMs')],
   [
     'parallel-syncs',
     {
@@ -197,14 +206,14 @@ const DIRECTIVES: ReadonlyMap<string, MasterDirective> = new Map([
       },
     },
   ],
-  ['known-replica', knownReplica(false)],
-  ['known-slave', knownReplica(true)],
+  ['known-replica', knownReplicaDirective(false)],
+  ['known-slave', knownReplicaDirective(true)],
   ['known-sentinel', { usage: '<name> <host> <port> [runid]', args: [2, 3], set: addSentinel }],
 ]);
 
 export const MASTER_DIRECTIVES: readonly string[] = [...DIRECTIVES.keys()];
 
-/** A directive of one master; `words` begin with the directive. */
+/** Applies a per-master directive. `words` starts with the directive name. */
 export function setForMaster(draft: DraftSentinel, words: readonly string[]): Refusal | null {
   const [word, name, ...args] = words;
   const directive = DIRECTIVES.get(word?.toLowerCase() ?? '');

@@ -1,4 +1,7 @@
-/** What makes a set of nodes a deployment: masters, replicas that follow them, sentinels that watch them. */
+/**
+ * Validates the structure of a deployment: it needs masters, replicas that replicate from them, and Sentinels
+ * that monitor them.
+ */
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
@@ -18,23 +21,26 @@ import { monitorLine } from './monitorLine.ts';
 import { FILL_IN, isPlaceholder } from './placeholders.ts';
 import { nodesBeside } from './whereabouts.ts';
 
-/** Redis Cluster replaces its masters itself, and its nodes refuse the REPLICAOF of a Sentinel: there is nothing to play. */
+/**
+ * Removes Redis Cluster nodes. A cluster does its own failover and rejects a Sentinel's REPLICAOF, so there
+ * is nothing to simulate.
+ */
 function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   const nodes = draft.redis.filter(({ node }) => node.config.unmodelled['cluster-enabled'] === 'yes');
   const [first] = nodes;
   if (first === undefined) return draft;
   const names = list(nodes.map(({ node }) => node.name));
   const why = `${names} ${nodes.length === 1 ? 'is a node' : 'are nodes'} of a Redis Cluster, which replaces its masters itself`;
-  const isWatched = draft.sentinels.some(({ node }) =>
+  const isMonitored = draft.sentinels.some(({ node }) =>
     node.config.masters.some((master) => nodes.includes(redisAt(draft, master, node.name)!)),
   );
   const { at, text } = first.places.get('cluster-enabled') ?? { at: first.node.at, text: '' };
   const redis = draft.redis.filter((server) => !nodes.includes(server));
-  if (isWatched || redis.length === 0) {
+  if (isMonitored || redis.length === 0) {
     addError(
       draft.problems,
       at,
-      isWatched ? `${why}: no Sentinel can do that, as they refuse REPLICAOF` : why,
+      isMonitored ? `${why}: no Sentinel can do that, as they refuse REPLICAOF` : why,
       {
         found: text,
         expected: 'servers that Sentinels can make masters and replicas',
@@ -46,54 +52,57 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   return { ...draft, redis };
 }
 
-/** A server runs without finding its master; where nobody else is one there is nothing to play. */
-function followed(draft: DeploymentDraft, { node, places }: RedisDraft): string | null {
+/**
+ * The name of a replica's master, or null. An unreachable master is a warning, since the replica still runs,
+ * or an error if there is no master at all.
+ */
+function resolveMaster(draft: DeploymentDraft, { node, places }: RedisDraft): string | null {
   const { replicaof } = node.config;
   if (replicaof === null) return null;
-  const line = mention(node.name, replicaof, places.get('replicaof'), 1, node.at);
-  const server = serverAt(draft, line);
+  const reference = mention(node.name, replicaof, places.get('replicaof'), 1, node.at);
+  const server = serverAt(draft, reference);
   if (server !== null && server.name !== node.name) return server.name;
   const hint = suggestion(replicaof.host, serverNames(draft));
-  const itself =
+  const selfProblem =
     !isNumeric(replicaof.host) && isPlaceholder(replicaof.host)
       ? { why: `${replicaof.host} is still to be filled in`, hint: FILL_IN }
       : { why: `${replicaof.host} ${replicaof.port} is ${node.name} itself`, hint: 'name its master' };
-  const nobody = server === null ? whyNobody(draft, line, hint) : itself;
+  const problem = server === null ? whyNobody(draft, reference, hint) : selfProblem;
   const hasMaster = draft.redis.some((other) => other.node.config.replicaof === null);
   const add = hasMaster ? addWarning : addError;
-  add(draft.problems, line.hostAt, `${nobody.why}: ${node.name} never synchronizes`, {
-    found: line.line,
+  add(draft.problems, reference.hostAt, `${problem.why}: ${node.name} never synchronizes`, {
+    found: reference.line,
     expected: 'the host name of a Redis node',
-    hint: nobody.hint,
+    hint: problem.hint,
     rule: 'replica-unusable',
   });
   return null;
 }
 
-function readFollows(draft: DeploymentDraft): Follows {
-  const follows = new Map<string, string>();
+function resolveMasters(draft: DeploymentDraft): Follows {
+  const masterByReplica = new Map<string, string>();
   for (const replica of draft.redis) {
-    const master = followed(draft, replica);
-    if (master !== null) follows.set(replica.node.name, master);
+    const master = resolveMaster(draft, replica);
+    if (master !== null) masterByReplica.set(replica.node.name, master);
   }
-  return follows;
+  return masterByReplica;
 }
 
-/** Reports every circle once; true if there is one. */
-function reportCircles(draft: DeploymentDraft, follows: Follows): boolean {
+/** Reports each replication cycle once. Returns true if there is any. */
+function reportCycles(draft: DeploymentDraft, masterByReplica: Follows): boolean {
   const seen = new Set<string>();
   for (const { node, places } of draft.redis) {
-    const circle = circleFrom(node.name, follows);
-    if (circle.length === 0 || seen.has(circle[0]!)) continue;
-    if (!circle.includes(node.name)) continue;
-    for (const name of circle) seen.add(name);
-    const place = places.get('replicaof');
+    const cycle = circleFrom(node.name, masterByReplica);
+    if (cycle.length === 0 || seen.has(cycle[0]!)) continue;
+    if (!cycle.includes(node.name)) continue;
+    for (const name of cycle) seen.add(name);
+    const line = places.get('replicaof');
     addError(
       draft.problems,
-      place?.at ?? node.at,
-      `the replicas follow each other in a circle: ${[...circle, circle[0]].join(' -> ')}`,
+      line?.at ?? node.at,
+      `the replicas follow each other in a circle: ${[...cycle, cycle[0]].join(' -> ')}`,
       {
-        found: place?.text ?? '',
+        found: line?.text ?? '',
         expected: 'one node without a replicaof line',
         hint: 'remove the replicaof line of the node that is to be the master',
         rule: 'replica-unusable',
@@ -103,35 +112,47 @@ function reportCircles(draft: DeploymentDraft, follows: Follows): boolean {
   return seen.size > 0;
 }
 
-/** A monitor line that leads to a master; empty: there is none. */
-function rightLine(draft: DeploymentDraft, { node }: SentinelDraft, watched: MonitoredMaster): string {
+/** Suggests a `sentinel monitor` line that points to a master. Empty if there is no master. */
+function correctMonitorLine(
+  draft: DeploymentDraft,
+  { node }: SentinelDraft,
+  monitoredMaster: MonitoredMaster,
+): string {
   const master = draft.redis.find((server) => server.node.config.replicaof === null);
-  return master === undefined ? '' : monitorLine(node, watched, master.node, draft);
+  return master === undefined ? '' : monitorLine(node, monitoredMaster, master.node, draft);
 }
 
-/** Sentinel does not start with a name that is unknown; at an address it waits for somebody to answer. */
-function isLookedUp({ host }: MonitoredMaster): boolean {
+/**
+ * Whether the master's host needs a DNS lookup. Sentinel does not start if the lookup fails, but does start
+ * with an unreachable IP address.
+ */
+function needsDnsLookup({ host }: MonitoredMaster): boolean {
   return !isNumeric(host) && !leadsBack(host);
 }
 
-/** `isAlone`: no other Sentinel would start either. */
-function monitoredNode(
+/**
+ * The name of the server that a Sentinel monitors; reports a problem and returns null if there is none.
+ * `noneStarts`: no Sentinel can start.
+ */
+function resolveMonitoredNode(
   draft: DeploymentDraft,
   sentinel: SentinelDraft,
   master: MonitoredMaster,
-  isAlone: boolean,
+  noneStarts: boolean,
 ): string | null {
   const { node, places } = sentinel;
-  const line = mention(node.name, master, places.get(master.name), 3, node.at);
-  const server = serverAt(draft, line);
+  const reference = mention(node.name, master, places.get(master.name), 3, node.at);
+  const server = serverAt(draft, reference);
   if (server !== null) return server.name;
-  const starts = !isLookedUp(master);
-  const otherwise = starts ? rightLine(draft, sentinel, master) : suggestion(master.host, serverNames(draft));
-  const { why, hint } = whyNobody(draft, line, otherwise);
-  const add = starts || !isAlone ? addWarning : addError;
-  const end = starts ? 'watches nothing, and never fails over' : 'does not start';
-  add(draft.problems, line.hostAt, starts || !isAlone ? `${why}: ${node.name} ${end}` : why, {
-    found: line.line,
+  const starts = !needsDnsLookup(master);
+  const defaultHint = starts
+    ? correctMonitorLine(draft, sentinel, master)
+    : suggestion(master.host, serverNames(draft));
+  const { why, hint } = whyNobody(draft, reference, defaultHint);
+  const add = starts || !noneStarts ? addWarning : addError;
+  const consequence = starts ? 'watches nothing, and never fails over' : 'does not start';
+  add(draft.problems, reference.hostAt, starts || !noneStarts ? `${why}: ${node.name} ${consequence}` : why, {
+    found: reference.line,
     expected: 'the host name or the address of a Redis node',
     hint,
     rule: 'master-not-found',
@@ -139,16 +160,19 @@ function monitoredNode(
   return null;
 }
 
-/** Those that find nobody under the name of their master end; the others go on without them. */
+/**
+ * The Sentinels that start. One whose master's hostname does not resolve exits, and the others run without
+ * it.
+ */
 function startingSentinels(draft: DeploymentDraft): readonly SentinelDraft[] {
   return draft.sentinels.filter(({ node }) =>
     node.config.masters.every(
-      (master) => !isLookedUp(master) || redisAt(draft, master, node.name) !== undefined,
+      (master) => !needsDnsLookup(master) || redisAt(draft, master, node.name) !== undefined,
     ),
   );
 }
 
-function readMonitored(draft: DeploymentDraft, isAlone: boolean): ReadonlySet<string> {
+function collectMonitoredNodes(draft: DeploymentDraft, noneStarts: boolean): ReadonlySet<string> {
   const monitored = new Set<string>();
   const idle = draft.sentinels.filter(({ node }) => node.config.masters.length === 0).map(({ node }) => node);
   if (idle.length > 0) {
@@ -162,9 +186,10 @@ function readMonitored(draft: DeploymentDraft, isAlone: boolean): ReadonlySet<st
   }
   for (const sentinel of draft.sentinels) {
     for (const master of sentinel.node.config.masters) {
-      const node = monitoredNode(draft, sentinel, master, isAlone);
+      const node = resolveMonitoredNode(draft, sentinel, master, noneStarts);
       if (node !== null) monitored.add(node);
-      // Sentinel makes a replica of a master that it is told to be one.
+      // Known replicas count as monitored, because Sentinel turns one that reports as a master into a
+      // replica.
       for (const known of master.knownReplicas) {
         const replica = nodeOfHost(draft, known, sentinel.node.name);
         if (replica !== null) monitored.add(replica);
@@ -174,8 +199,8 @@ function readMonitored(draft: DeploymentDraft, isAlone: boolean): ReadonlySet<st
   return monitored;
 }
 
-/** On one machine the second one to listen on a port exits. */
-function reportTakenPorts({ redis, sentinels, wiring, unread = [], problems }: DeploymentDraft): void {
+/** Reports nodes that use the same port on one machine; the second one exits. */
+function reportPortConflicts({ redis, sentinels, wiring, unread = [], problems }: DeploymentDraft): void {
   const nodes = [...redis, ...sentinels].map(({ node }) => node).filter(({ name }) => !unread.includes(name));
   for (const [index, { name, at, config }] of nodes.entries()) {
     const first = nodes
@@ -190,53 +215,60 @@ function reportTakenPorts({ redis, sentinels, wiring, unread = [], problems }: D
   }
 }
 
-/** The servers that no Sentinel watches are no business of a failover; gives the others. */
-function watchedServers(
+/**
+ * Returns the servers in monitored groups. The others take no part in a failover and are dropped with a note.
+ */
+function monitoredServers(
   draft: DeploymentDraft,
-  follows: Follows,
+  masterByReplica: Follows,
   monitored: ReadonlySet<string>,
 ): readonly RedisDraft[] {
-  const aside = unwatchedGroups(draft, follows, monitored);
-  const [first] = aside.flat();
+  const unmonitored = unwatchedGroups(draft, masterByReplica, monitored);
+  const [first] = unmonitored.flat();
   if (first !== undefined) {
-    const groups = aside.map((group) => {
+    const groups = unmonitored.map((group) => {
       const [master, ...replicas] = group.map(({ node }) => node.name);
       return replicas.length === 0 ? master : `${master} and its replicas ${replicas.join(', ')}`;
     });
-    const text = `no sentinel watches ${groups.join(', ')}: ${aside.flat().length === 1 ? 'it is' : 'they are'} left out`;
+    const text = `no sentinel watches ${groups.join(', ')}: ${unmonitored.flat().length === 1 ? 'it is' : 'they are'} left out`;
     addNote(draft.problems, first.node.at, text, {
       hint: `give ${first.node.name} a replicaof line if it is to be a replica`,
     });
   }
-  return draft.redis.filter((server) => !aside.flat().includes(server));
+  return draft.redis.filter((server) => !unmonitored.flat().includes(server));
 }
 
-/** Sentinels without a server: it runs elsewhere, or is none that we know. */
-function missingMaster({ host, port }: MonitoredMaster) {
-  const place = `what the sentinels watch at ${host} ${port}`;
+/** The message and hint for Sentinels without any server: the server runs elsewhere or was not recognised. */
+function describeMissingMaster({ host, port }: MonitoredMaster) {
+  const subject = `what the sentinels watch at ${host} ${port}`;
   return leadsBack(host)
     ? {
-        missing: `: ${place} is no server that is known here`,
+        missing: `: ${subject} is no server that is known here`,
         hint: `if one of the services is a Redis all the same, say so: x-sentinelsim: { run: { <service>: "redis-server --port ${port}" } }`,
       }
-    : { missing: `: ${place} runs elsewhere`, hint: 'name the compose file that has it, too: --file <file>' };
+    : {
+        missing: `: ${subject} runs elsewhere`,
+        hint: 'name the compose file that has it, too: --file <file>',
+      };
 }
 
 /**
- * Reports what is missing or contradicts itself, and gives the deployment without the servers that belong to no watched group.
- * `sentinelsRead` is false when a sentinel's own file has errors: then nothing is concluded from what it monitors.
+ * Reports missing or contradictory parts and returns the deployment without the servers of unmonitored
+ * groups. `sentinelsRead` is false if a Sentinel's own file has errors; nothing is then concluded from the
+ * masters it monitors.
  */
 export function checkStructure<Draft extends DeploymentDraft>(
-  found: Draft,
+  input: Draft,
   sentinelsRead: boolean,
   sentinelsNeeded: boolean,
 ): Draft {
-  const draft = withoutClusters(found);
+  const draft = withoutClusters(input);
   const { redis, sentinels, problems } = draft;
-  // What keeps a node from starting has been said.
+  // If there are errors, they already explain why no server starts.
   if (redis.length === 0 && sentinelsRead && !hasErrors(problems)) {
-    const [watched] = sentinels.flatMap(({ node }) => node.config.masters);
-    const { missing, hint } = watched === undefined ? { missing: '', hint: '' } : missingMaster(watched);
+    const [monitoredMaster] = sentinels.flatMap(({ node }) => node.config.masters);
+    const { missing, hint } =
+      monitoredMaster === undefined ? { missing: '', hint: '' } : describeMissingMaster(monitoredMaster);
     addError(problems, startOf(draft.file), `no Redis node${missing}`, {
       expected: 'at least one node that runs redis-server',
       hint,
@@ -250,12 +282,12 @@ export function checkStructure<Draft extends DeploymentDraft>(
     });
   }
   if (redis.length === 0) return draft;
-  reportTakenPorts(draft);
-  const follows = readFollows(draft);
-  const hasCircles = reportCircles(draft, follows);
+  reportPortConflicts(draft);
+  const masterByReplica = resolveMasters(draft);
+  const hasCycles = reportCycles(draft, masterByReplica);
   const starting = startingSentinels(draft);
-  const monitored = sentinelsRead ? readMonitored(draft, starting.length === 0) : null;
-  if (hasCircles) return draft;
+  const monitored = sentinelsRead ? collectMonitoredNodes(draft, starting.length === 0) : null;
+  if (hasCycles) return draft;
   if (redis.every(({ node }) => node.config.replicaof !== null)) {
     addError(problems, redis[0]!.node.at, 'no master: every Redis node has a replicaof line', {
       expected: 'one node without a replicaof line',
@@ -266,7 +298,7 @@ export function checkStructure<Draft extends DeploymentDraft>(
   if (sentinels.length === 0 || monitored === null) return draft;
   return {
     ...draft,
-    redis: watchedServers(draft, follows, monitored),
+    redis: monitoredServers(draft, masterByReplica, monitored),
     sentinels: starting.length === 0 ? sentinels : starting,
   };
 }

@@ -1,4 +1,4 @@
-/** `user` lines and the ACL file → the users of a server, with Redis's own refusals. */
+/** Parses `user` lines and ACL files into a server's users, with Redis's error messages. */
 import { posix } from 'node:path';
 import { readUser, type Surroundings, UNKNOWN_COMMAND } from '../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../models/acl/user.ts';
@@ -9,9 +9,9 @@ import type { ConfLine, ConfWord } from './confFile.ts';
 import type { ServerVersion } from './serverVersion.ts';
 import { knows } from './versionWords.ts';
 
-const BOTH =
+const USERS_AND_ACLFILE_ERROR =
   'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.';
-const NO_NAME = 'should start with user keyword followed by the username.';
+const MISSING_USER_KEYWORD_ERROR = 'should start with user keyword followed by the username.';
 
 const HINTS: Readonly<Record<string, string>> = {
   [UNKNOWN_COMMAND]:
@@ -19,80 +19,82 @@ const HINTS: Readonly<Record<string, string>> = {
   'Syntax error': 'rules are on, off, nopass, >password, ~keys, &channels, +command and -command',
 };
 
-/** What the lines of one server have in common. */
-interface Reading {
-  readonly around: Surroundings;
-  /** `user <name>` → its line. */
-  readonly places: Map<string, ConfLine>;
+/** State shared while parsing the users of one server. */
+interface ParseContext {
+  readonly ruleContext: Surroundings;
+  /** Maps `user <name>` to the line that declares the user. */
+  readonly userLines: Map<string, ConfLine>;
   readonly problems: Problems;
 }
 
-/** One user: `user`, its name, and its rules. */
-interface Declared {
+/** One user declaration (`user <name> <rules>`) and Redis's error messages for it. */
+interface UserDeclaration {
   readonly line: ConfLine;
-  /** How Redis tells the refusal of rule number `word`. */
-  readonly tell: (error: string, word: number) => string;
-  readonly duplicate: string;
+  /** Formats Redis's error message for the rule at index `word`. */
+  readonly formatError: (error: string, word: number) => string;
+  readonly duplicateError: string;
 }
 
 function addUser(
   users: User[],
-  { line, tell, duplicate }: Declared,
-  { around, places, problems }: Reading,
+  { line, formatError, duplicateError }: UserDeclaration,
+  { ruleContext, userLines, problems }: ParseContext,
 ): void {
   const [, name, ...rules] = line.words.map(({ text }) => text);
-  const user = readUser(name!, rules, around);
-  const isKnown = users.some((known) => known.name === name);
-  if (!('error' in user) && !isKnown) {
+  const user = readUser(name!, rules, ruleContext);
+  const isDuplicate = users.some((known) => known.name === name);
+  if (!('error' in user) && !isDuplicate) {
     users.push(user);
-    places.set(`user ${name}`, line);
+    userLines.set(`user ${name}`, line);
     return;
   }
-  const place = 'error' in user ? user.word + 2 : 1;
-  const error = 'error' in user ? tell(user.error, user.word) : duplicate;
+  const wordIndex = 'error' in user ? user.word + 2 : 1;
+  const error = 'error' in user ? formatError(user.error, user.word) : duplicateError;
   addError(
     problems,
-    { ...line.at, column: line.words[place]!.column },
+    { ...line.at, column: line.words[wordIndex]!.column },
     `Redis refuses the line: '${error}'`,
     {
-      found: line.words[place]!.text,
+      found: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'a rule of an ACL' : 'one line for each user',
       hint: 'error' in user ? (HINTS[user.error] ?? '') : 'join the rules in one line',
     },
   );
 }
 
-/** Redis names a word two places before the one that it means. */
-function declaredInConfig(line: ConfLine): Declared {
+/**
+ * A declaration in redis.conf. Redis's syntax errors quote the word two positions before the offending one.
+ */
+function configDeclaration(line: ConfLine): UserDeclaration {
   const words = line.words.map(({ text }) => text);
   return {
     line,
-    tell: (error, word) =>
+    formatError: (error, word) =>
       error === UNKNOWN_COMMAND
         ? `Error loading ACL rule '${words[word + 2]}' for the user named '${words[1]}': ${error}`
         : `Error in user declaration '${words[word]}': ${error}`,
-    duplicate: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
+    duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
   };
 }
 
-/** An ACL file has blanks between its words, but neither quotes nor comments. */
-function wordsOf(text: string): readonly ConfWord[] {
-  return [...text.matchAll(/[^ \t\r]+/g)].map((found) => ({ text: found[0], column: found.index + 1 }));
+/** Splits an ACL file line at whitespace. ACL files have neither quotes nor comments. */
+function splitAclLine(text: string): readonly ConfWord[] {
+  return [...text.matchAll(/[^ \t\r]+/g)].map((match) => ({ text: match[0], column: match.index + 1 }));
 }
 
-function declaredInFile(path: string, number: number, line: ConfLine): Declared {
+function aclFileDeclaration(path: string, number: number, line: ConfLine): UserDeclaration {
   return {
     line,
-    tell: (error, word) =>
+    formatError: (error, word) =>
       error === UNKNOWN_COMMAND
         ? `${path}:${number}: Error in applying operation '${line.words[word + 2]!.text}': ${error}`
         : `${path}:${number}: ${error}`,
-    duplicate: `WARNING: Duplicate user '${line.words[1]!.text}' found on line ${number}`,
+    duplicateError: `WARNING: Duplicate user '${line.words[1]!.text}' found on line ${number}`,
   };
 }
 
-function readAclFile(aclfile: ConfLine, folder: string, reading: Reading): User[] {
-  const { problems } = reading;
+function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): User[] {
+  const { problems } = context;
   const word = aclfile.words[1]!;
   const path = posix.join(word.text.startsWith('/') ? '' : folder, word.text);
   const opened = aclfile.files?.open(path) ?? { error: 'No such file or directory', hint: '' };
@@ -107,31 +109,40 @@ function readAclFile(aclfile: ConfLine, folder: string, reading: Reading): User[
   }
   const users: User[] = [];
   for (const [index, text] of opened.text.split('\n').entries()) {
-    const words = wordsOf(text);
+    const words = splitAclLine(text);
     if (words.length === 0) continue;
     const at = { file: opened.file, line: index + 1, column: words[0]!.column };
     const line: ConfLine = { at: opened.placeOf?.(text) ?? at, text: text.trim(), words };
     if (words[0]!.text === 'user' && words.length > 1) {
-      addUser(users, declaredInFile(path, index + 1, line), reading);
+      addUser(users, aclFileDeclaration(path, index + 1, line), context);
     } else {
-      addError(problems, line.at, `Redis refuses the line: '${path}:${index + 1} ${NO_NAME}'`, {
-        found: line.text,
-        expected: 'user <name> <rules>; an ACL file has no comments',
-        hint: 'remove the line',
-      });
+      addError(
+        problems,
+        line.at,
+        `Redis refuses the line: '${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}'`,
+        {
+          found: line.text,
+          expected: 'user <name> <rules>; an ACL file has no comments',
+          hint: 'remove the line',
+        },
+      );
     }
   }
-  // Without a line for it the default user may do everything, whatever `requirepass` says.
+  // If the ACL file does not declare the default user, that user has all permissions and no password,
+  // regardless of `requirepass`.
   return users.some(({ name }) => name === DEFAULT_USER) ? users : [...users, openUser(DEFAULT_USER)];
 }
 
-/** Who reads the lines. */
+/** The version and mode of the server that reads the configuration. */
 export interface Reader {
   readonly version: ServerVersion | undefined;
   readonly isSentinel: boolean;
 }
 
-/** Only a Sentinel has SENTINEL, and it has little else (R-NAME-1). */
+/**
+ * Whether an ACL rule's command exists; null if that does not depend on the version or mode. Only a Sentinel
+ * has SENTINEL, and it has few other commands (R-NAME-1).
+ */
 function hasCommand({ version, isSentinel }: Reader, word: string): boolean | null {
   const command = word.split('|')[0]!.toUpperCase();
   if (command === 'SENTINEL') return isSentinel;
@@ -139,33 +150,36 @@ function hasCommand({ version, isSentinel }: Reader, word: string): boolean | nu
   return knows(version, 'acl', word);
 }
 
-/** Gives the line of each user, under `user <name>`. Once all other lines are applied: some of them say where the file of the `aclfile` line is. */
+/**
+ * Sets `config.users` and returns each user's line under `user <name>`. Call it after all other lines are
+ * applied, because `dir` decides where the ACL file is.
+ */
 export function applyUsers(
   config: RedisConfig,
   lines: readonly ConfLine[],
   aclfile: ConfLine | undefined,
   problems: Problems,
-  reader: Reader,
+  serverKind: Reader,
 ): ReadonlyMap<string, ConfLine> {
-  const isOpen = config.unmodelled['acl-pubsub-default'] === 'allchannels';
-  const reading: Reading = {
-    around: { channels: isOpen ? ['*'] : [], knows: (word) => hasCommand(reader, word) },
-    places: new Map(),
+  const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
+  const context: ParseContext = {
+    ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
+    userLines: new Map(),
     problems,
   };
   const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
   if (hasFile && lines.length > 0) {
-    addError(problems, lines[0]!.at, `Redis does not start: '${BOTH}'`, {
+    addError(problems, lines[0]!.at, `Redis does not start: '${USERS_AND_ACLFILE_ERROR}'`, {
       found: lines[0]!.text,
       expected: 'users in one place',
       hint: `remove the aclfile line, or put the user lines into ${config.unmodelled.aclfile}`,
     });
   } else if (hasFile) {
-    config.users = readAclFile(aclfile, config.unmodelled.dir ?? '', reading);
+    config.users = readAclFile(aclfile, config.unmodelled.dir ?? '', context);
   } else {
     const users: User[] = [];
-    for (const line of lines) addUser(users, declaredInConfig(line), reading);
+    for (const line of lines) addUser(users, configDeclaration(line), context);
     config.users = users;
   }
-  return reading.places;
+  return context.userLines;
 }

@@ -1,4 +1,7 @@
-/** Where the version of a deployment behaves otherwise than Redis 7.0.15, as which it is simulated, and that matters to it. */
+/**
+ * Adds a note when the deployment's server version differs in a relevant way from Redis 7.0.15, the simulated
+ * version.
+ */
 
 import { addNote } from '../../util/parsing/problems.ts';
 import type { RedisNode } from './deployment.ts';
@@ -22,20 +25,20 @@ const DIFFERENCES: readonly Difference[] = [
   },
 ];
 
-function nameOf({ product, version }: ServerVersion): string {
+function formatVersion({ product, version }: ServerVersion): string {
   const name = product === 'redis' ? 'Redis' : 'Valkey';
   return [name, version.join('.')].join(' ').trim();
 }
 
-/** One note for the whole deployment, or none. */
+/** Adds at most one note for the whole deployment. */
 export function noteVersion(draft: DeploymentDraft): void {
   const nodes = draft.redis.map(({ node }) => node);
-  const concerned = nodes.find((node) => DIFFERENCES.some(({ matters }) => matters(node)));
-  if (concerned?.server === undefined || nodes.length < 2) return;
-  const texts = DIFFERENCES.filter(({ matters }) => matters(concerned)).map(({ text }) => text);
+  const affected = nodes.find((node) => DIFFERENCES.some(({ matters }) => matters(node)));
+  if (affected?.server === undefined || nodes.length < 2) return;
+  const texts = DIFFERENCES.filter(({ matters }) => matters(affected)).map(({ text }) => text);
   addNote(
     draft.problems,
-    concerned.at,
-    `simulated as Redis 7.0.15; in ${nameOf(concerned.server)} ${texts.join(', and ')}`,
+    affected.at,
+    `simulated as Redis 7.0.15; in ${formatVersion(affected.server)} ${texts.join(', and ')}`,
   );
 }

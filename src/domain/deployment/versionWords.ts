@@ -1,14 +1,17 @@
-/** Which words of configurations and users a server of some version knows, and who brought them. */
+/**
+ * Which directives, values and ACL commands each Redis and Valkey version supports, and which version
+ * introduced them.
+ */
 import type { ServerVersion } from './serverVersion.ts';
 import { FROM_THE_START, has, isFrom, SIMULATED, type Since } from './versions.ts';
 
 interface Row extends Since {
-  /** The first Redis that has them no more. */
+  /** The first Redis version that no longer supports the row's names. */
   readonly until?: string;
   readonly words: string;
 }
 
-/** Directives of redis.conf by the versions that brought them; older ones are not here. */
+/** Directives of redis.conf by the version that introduced them. Those older than 4.0 are not listed. */
 const DIRECTIVES: readonly Row[] = [
   {
     redis: '4.0',
@@ -111,7 +114,7 @@ const DIRECTIVES: readonly Row[] = [
   { redis: '', valkey: '9.1', words: 'cluster-config-save-behavior tls-auto-reload-interval' },
 ];
 
-/** The same of what follows `sentinel`. */
+/** `sentinel ...` directives by the version that introduced them. */
 const SENTINEL_DIRECTIVES: readonly Row[] = [
   { redis: '4.0', valkey: FROM_THE_START, words: 'deny-scripts-reconfig' },
   { redis: '5.0', valkey: FROM_THE_START, words: 'known-replica rename-command' },
@@ -125,7 +128,7 @@ const SENTINEL_DIRECTIVES: readonly Row[] = [
   { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
 ];
 
-/** Commands that users may be given, by the versions that brought them. */
+/** Commands and categories for ACL rules, by the version that introduced them. */
 const COMMANDS: readonly Row[] = [
   {
     redis: '7.2',
@@ -179,54 +182,59 @@ const TABLES = {
   acl: tableOf(COMMANDS),
 };
 
-/** Modules of Redis 8 have directives and commands of their own. */
-const OF_MODULES = /^(search|ts|bf|cf)-|^(ft|json|ts|bf|cf|cms|topk|tdigest)\./;
+/** Matches the directives and commands of the modules bundled with Redis 8. */
+const MODULE_NAME = /^(search|ts|bf|cf)-|^(ft|json|ts|bf|cf|cms|topk|tdigest)\./;
 
-/** Whether the server knows a word; null: it is as old as Redis, or nobody's. */
+/**
+ * Whether the server supports a directive or ACL command. Null if the name is in no table: either all
+ * versions have it, or none does.
+ */
 export function knows(
   server: ServerVersion | undefined,
   kind: keyof typeof TABLES,
   word: string,
 ): boolean | null {
-  // The subcommands of a new command came with it.
+  // Subcommands of a new command were introduced together with it.
   const row = TABLES[kind].get(word) ?? TABLES[kind].get(word.split('|')[0]!);
   if (row !== undefined) return has(server ?? SIMULATED, row) && !(row.until && isFrom(server, row.until));
-  return OF_MODULES.test(word) ? has(server ?? SIMULATED, { redis: '8.0', valkey: '' }) : null;
+  return MODULE_NAME.test(word) ? has(server ?? SIMULATED, { redis: '8.0', valkey: '' }) : null;
 }
 
-/** `Redis 6.0`, or `Valkey 8.0`: who has a word that this server does not know. */
+/**
+ * The version that introduced a name, such as `Redis 6.0` or `Valkey 8.0`. Null if the name is in no table.
+ */
 export function broughtBy(kind: keyof typeof TABLES, word: string): string | null {
   const since = TABLES[kind].get(word);
   if (since === undefined) return null;
   return since.redis === '' ? `Valkey ${since.valkey}` : `Redis ${since.redis}`;
 }
 
-/** Values that came after 7.0.15, each with the nearest that it has. */
-const VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: Since])[] = [
-  ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FROM_THE_START }],
-  ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
-  ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
-  ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
-  ['repl-diskless-load', /^flush-before-load$/i, 'disabled', { redis: '', valkey: '8.1' }],
-  ['shutdown-on-sigint', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
-  ['shutdown-on-sigterm', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
-];
+/** Directive values introduced after 7.0.15, each with the closest equivalent in 7.0.15. */
+const NEWER_VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: Since])[] =
+  [
+    ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FROM_THE_START }],
+    ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
+    ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
+    ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
+    ['repl-diskless-load', /^flush-before-load$/i, 'disabled', { redis: '', valkey: '8.1' }],
+    ['shutdown-on-sigint', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+    ['shutdown-on-sigterm', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],
+  ];
 
-/** What 7.0.15 would be told in place of a value that this server takes. */
+/** Translates a value that this server accepts into its closest Redis 7.0.15 equivalent. */
 export function usualValue(server: ServerVersion | undefined, directive: string, value: string): string {
-  return VALUES.filter(([name, , , since]) => name === directive && has(server ?? SIMULATED, since)).reduce(
-    (text, [, later, nearest]) => text.replace(later, nearest),
-    value,
-  );
+  return NEWER_VALUES.filter(
+    ([name, , , since]) => name === directive && has(server ?? SIMULATED, since),
+  ).reduce((text, [, later, nearest]) => text.replace(later, nearest), value);
 }
 
-/** Valkey's names of old directives. */
-const SAME: Readonly<Record<string, string>> = {
+/** Maps Valkey's `primary` directive names to the Redis names. */
+const VALKEY_ALIASES: Readonly<Record<string, string>> = {
   primaryauth: 'masterauth',
   primaryuser: 'masteruser',
   'primary-reboot-down-after-period': 'master-reboot-down-after-period',
 };
 
 export function usualName(word: string): string {
-  return SAME[word] ?? word;
+  return VALKEY_ALIASES[word] ?? word;
 }

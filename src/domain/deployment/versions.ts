@@ -1,20 +1,26 @@
-/** How servers of other versions differ from Redis 7.0.15, which is simulated: what they do, and how they start. */
+/**
+ * Version comparisons, and how other versions differ from the simulated Redis 7.0.15 in defaults, startup and
+ * behaviour.
+ */
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { ServerVersion } from './serverVersion.ts';
 
 export const SIMULATED: ServerVersion = { product: 'redis', version: [7, 0, 15] };
 
-/** Whether a version is this one or later; what a tag leaves open is the latest: `7` is 7.4. */
-function reaches(version: readonly number[], from: string): boolean {
-  for (const [place, wanted] of from.split('.').map(Number).entries()) {
-    const part = version[place];
+/** Whether `version` is `from` or later. Missing parts count as the latest: `7` means 7.4. */
+function isAtLeast(version: readonly number[], from: string): boolean {
+  for (const [index, wanted] of from.split('.').map(Number).entries()) {
+    const part = version[index];
     if (part === undefined || part > wanted) return true;
     if (part < wanted) return false;
   }
   return true;
 }
 
-/** The first versions that have something; empty: none has. Valkey began as Redis 7.2. */
+/**
+ * The first Redis and Valkey versions that have a feature; empty if the product never has it. Valkey started
+ * at 7.2.
+ */
 export interface Since {
   readonly redis: string;
   readonly valkey: string;
@@ -23,15 +29,15 @@ export interface Since {
 export const FROM_THE_START = '7.2';
 
 export function has({ product, version }: ServerVersion, since: Since): boolean {
-  return since[product] !== '' && reaches(version, since[product]);
+  return since[product] !== '' && isAtLeast(version, since[product]);
 }
 
-/** Whether the server is that version of Redis or later; all of Valkey is later than 7.0. */
+/** Whether the server is the given Redis version or later. Every Valkey version counts as later. */
 export function isFrom(server: ServerVersion | undefined, redis: string): boolean {
   return has(server ?? SIMULATED, { redis, valkey: FROM_THE_START });
 }
 
-/** Defaults that are not those of 7.0.15. */
+/** Applies the version's defaults where they differ from those of 7.0.15. */
 export function setDefaults(config: RedisConfig, server: ServerVersion | undefined): void {
   if (!isFrom(server, '7.0')) {
     config.replDisklessSync = false;
@@ -44,33 +50,44 @@ export function setDefaults(config: RedisConfig, server: ServerVersion | undefin
   }
 }
 
-/** Whether a Sentinel has commands and options that say `primary`. */
+/** Whether the server has the `primary` command and option names (Valkey 8.0 and later). */
 export function saysPrimary(server: ServerVersion | undefined): boolean {
   return has(server ?? SIMULATED, { redis: '', valkey: '8.0' });
 }
 
-/** Whether a directive that it does not know is put aside for modules: since 7.0 one with a dot, in Redis 8 any. */
+/**
+ * Whether the server defers an unknown directive to modules: names with a dot since 7.0, any name in Redis 8.
+ */
 export function leavesToModules(server: ServerVersion | undefined, directive: string): boolean {
   return directive.includes('.')
     ? isFrom(server, '7.0')
     : has(server ?? SIMULATED, { redis: '8.0', valkey: '' });
 }
 
-/** Before 6.0.9 a file that is mounted alone was written in place, which works. */
+/**
+ * Whether a configuration rewrite replaces the file by a rename. Before 6.0.9 it wrote in place, which works
+ * on a single-file mount.
+ */
 export function replacesItsFile(server: ServerVersion | undefined): boolean {
   return isFrom(server, '6.0.9');
 }
 
-/** Before 6.2 a Sentinel looks host names up once, when it reads its file, and knows addresses from then on. */
+/**
+ * Whether a Sentinel resolves hostnames only once, when it reads its file, and uses the addresses afterwards
+ * (before 6.2).
+ */
 export function resolvesOnce(server: ServerVersion | undefined): boolean {
   return !isFrom(server, '6.2');
 }
 
-const OF_REPLICAS =
+const REPLICA_DIRECTIVES =
   /(?<![\w.-])(?:replicaof|min-replicas-(?:to-write|max-lag)|replica-(?:announce-ip|announce-port|priority|read-only|serve-stale-data))(?![\w.-])/g;
 
-/** Before Redis 5 replicas were slaves, and a server does not start with a line that it does not know; later ones know both names. */
+/**
+ * Rewrites `replica` directive names in `text` to `slave` if any server is older than Redis 5 and would
+ * reject them. Later versions accept both.
+ */
 export function inNamesOf(servers: readonly (ServerVersion | undefined)[], text: string): string {
   if (servers.every((server) => isFrom(server, '5.0'))) return text;
-  return text.replace(OF_REPLICAS, (name) => name.replace('replica', 'slave'));
+  return text.replace(REPLICA_DIRECTIVES, (name) => name.replace('replica', 'slave'));
 }

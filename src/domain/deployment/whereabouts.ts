@@ -1,143 +1,153 @@
-/** Which machine a node is on, and which node a host and a port lead to. */
+/** Address resolution: which machine a node runs on, and which node a host and port refer to. */
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { canMeet, HOST_NETWORK, knowsNames, type Membership } from '../../../models/network/membership.ts';
 import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
 
-/** A host and a port, as a configuration or a node names them. */
+/** A host and port, as written in a configuration or announced by a node. */
 export interface Place {
   readonly host: string;
   readonly port: number;
 }
 
-/** What is known of addresses, of a deployment or of its draft. */
+/** The parts of a deployment, or of its draft, that address resolution needs. */
 export type Whereabouts = Pick<Deployment, 'aliases' | 'addresses' | 'wiring'>;
 
-/** All machines are on one net, with one node each. */
+/** Whether all machines are on one network with one node each and no published ports. */
 export function isFlat({ shared, published, networks }: Wiring): boolean {
   return shared.size + published.size + networks.size === 0;
 }
 
-/** Whether its machine may have other nodes, too. */
+/** Whether the node runs on a machine that can host several nodes. */
 export function isOnShared(node: string, { shared }: Wiring): boolean {
   return [...shared.values()].some((nodes) => nodes.includes(node));
 }
 
-/** The name of a node's machine: its own, unless it shares one. */
+/** The name of a node's machine, which is the node's own name unless the machine is shared. */
 export function machineOf(node: string, { shared }: Wiring): string {
   for (const [machine, nodes] of shared) if (nodes.includes(node)) return machine;
   return node;
 }
 
-/** All nodes of a node's machine. */
+/** All nodes on the same machine as `node`, including `node`. */
 export function nodesBeside(node: string, wiring: Wiring): readonly string[] {
   return wiring.shared.get(machineOf(node, wiring)) ?? [node];
 }
 
-/** A machine's own name, and those of its nodes. */
-function namesOn(machine: string, { shared }: Wiring): readonly string[] {
+/** The name of a machine and the names of its nodes. */
+function namesOnMachine(machine: string, { shared }: Wiring): readonly string[] {
   return [machine, ...(shared.get(machine) ?? [])];
 }
 
-/** The fixed address of a machine: its own, or that of any of its nodes. */
+/** A machine's fixed address, whether assigned to the machine or to one of its nodes. */
 export function addressOf(machine: string, { addresses, wiring }: Whereabouts): string | undefined {
-  const name = namesOn(machine, wiring).find((each) => addresses.has(each));
+  const name = namesOnMachine(machine, wiring).find((each) => addresses.has(each));
   return name === undefined ? undefined : addresses.get(name);
 }
 
 export function networksOf(machine: string, wiring: Wiring): Membership {
   if (machine === HOST_NETWORK) return [HOST_NETWORK];
-  const names = namesOn(machine, wiring).filter((name) => wiring.networks.has(name));
+  const names = namesOnMachine(machine, wiring).filter((name) => wiring.networks.has(name));
   return names.length === 0 ? undefined : names.flatMap((name) => wiring.networks.get(name)!);
 }
 
-/** The name of the machine that a host name or an address stands for; nobody finds a node on the host's network by name. */
-function machineCalled(
+/**
+ * The machine that a hostname or address refers to. A node on the host network cannot be found by name.
+ */
+function resolveMachine(
   host: string,
   nodes: readonly (RedisNode | SentinelNode)[],
   { aliases, addresses, wiring }: Whereabouts,
 ): string | undefined {
   const name = host.toLowerCase();
   for (const machine of wiring.shared.keys()) if (machine.toLowerCase() === name) return machine;
-  const alone = nodes.find((node) => node.name.toLowerCase() === name && !isOnShared(node.name, wiring));
-  if (alone !== undefined) return alone.name;
-  const known = [...aliases].find(([alias]) => alias.toLowerCase() === name)?.[1];
-  const node = known ?? [...addresses].find(([, address]) => address === host)?.[0];
+  const standalone = nodes.find((node) => node.name.toLowerCase() === name && !isOnShared(node.name, wiring));
+  if (standalone !== undefined) return standalone.name;
+  const aliased = [...aliases].find(([alias]) => alias.toLowerCase() === name)?.[1];
+  const node = aliased ?? [...addresses].find(([, address]) => address === host)?.[0];
   const machine = node === undefined ? undefined : machineOf(node, wiring);
   return machine === HOST_NETWORK && !isNumeric(host) ? undefined : machine;
 }
 
-/** Whether no common network lets this host lead from one machine to another. */
-function isApart(host: string, from: string, to: string, wiring: Wiring): boolean {
+/** Whether machine `from` cannot reach machine `to` at `host`, because they have no common network. */
+function lacksCommonNetwork(host: string, from: string, to: string, wiring: Wiring): boolean {
   if (from === to) return false;
   const [own, other] = [from, to].map((machine) => networksOf(machine, wiring));
   return isNumeric(host) ? !canMeet(own, other) : !knowsNames(own, other);
 }
 
-/** Whether the host leads from this port of its own to the node. */
+/** Whether the Docker host publishes this port for the node. */
 export function isPublished(node: string, port: number, { published }: Wiring): boolean {
-  return [...published].some(([place, to]) => to === node && place.endsWith(`:${port}`));
+  return [...published].some(([hostPort, to]) => to === node && hostPort.endsWith(`:${port}`));
 }
 
-/** The node that a port of the host is published for; the host itself finds it at 127.0.0.1, too. */
-function behindHost({ host, port }: Place, machine: string | undefined, { published }: Wiring) {
+/**
+ * The node behind a published port. From the host network, published ports are also reachable at 127.0.0.1.
+ */
+function findPublishedNode({ host, port }: Place, machine: string | undefined, { published }: Wiring) {
   if (!leadsBack(host)) return published.get(`${host}:${port}`);
   return machine === HOST_NETWORK
-    ? [...published].find(([place]) => place.endsWith(`:${port}`))?.[1]
+    ? [...published].find(([hostPort]) => hostPort.endsWith(`:${port}`))?.[1]
     : undefined;
 }
 
-/** The node that answers there, seen from the node `from`; null: none. Of a machine with one node only any port means it. */
+/**
+ * The node that the node `from` reaches at an endpoint, or null. If the machine has one node and the host is
+ * not a loopback address, the port is ignored.
+ */
 export function nodeAt(
   { host, port }: Place,
   from: string,
   nodes: readonly (RedisNode | SentinelNode)[],
-  known: Whereabouts,
+  addressing: Whereabouts,
 ): string | null {
-  const { wiring } = known;
+  const { wiring } = addressing;
   const own = machineOf(from, wiring);
   const isOwn = leadsBack(host);
-  const machine = isOwn ? own : machineCalled(host, nodes, known);
-  const published = behindHost({ host, port }, machine, wiring);
+  const machine = isOwn ? own : resolveMachine(host, nodes, addressing);
+  const published = findPublishedNode({ host, port }, machine, wiring);
   if (published !== undefined) return published;
-  if (machine === undefined || isApart(host, own, machine, wiring)) return null;
-  const there = nodes.filter(({ name }) => machineOf(name, wiring) === machine);
-  if (there.length === 1 && !isOwn) return there[0]!.name;
-  return there.find(({ config }) => config.port === port)?.name ?? null;
+  if (machine === undefined || lacksCommonNetwork(host, own, machine, wiring)) return null;
+  const candidates = nodes.filter(({ name }) => machineOf(name, wiring) === machine);
+  if (candidates.length === 1 && !isOwn) return candidates[0]!.name;
+  return candidates.find(({ config }) => config.port === port)?.name ?? null;
 }
 
-/** Whether what a node announces leads the node `from` to it; without a host the port alone tells. */
-function isFoundAt(
+/**
+ * Whether the node `from` reaches a node at its announced endpoint. If no host is announced, only the port is
+ * checked.
+ */
+function isReachableAt(
   { host, port }: Place,
   { name, config }: RedisNode | SentinelNode,
   from: string | undefined,
   nodes: readonly (RedisNode | SentinelNode)[],
-  known: Whereabouts,
+  addressing: Whereabouts,
 ): boolean {
-  const isOpen = port === config.port || known.wiring.published.get(`${host}:${port}`) === name;
-  if (host === '' || from === undefined) return isOpen;
-  return isOpen && nodeAt({ host, port }, from, nodes, known) === name;
+  const isPortCorrect = port === config.port || addressing.wiring.published.get(`${host}:${port}`) === name;
+  if (host === '' || from === undefined) return isPortCorrect;
+  return isPortCorrect && nodeAt({ host, port }, from, nodes, addressing) === name;
 }
 
-/** Whether `from` finds a replica where it says that it is. */
+/** Whether the node `from` reaches a replica at the address that the replica announces. */
 export function answersWhereItSays(
   node: RedisNode,
   from: string | undefined,
   nodes: readonly (RedisNode | SentinelNode)[],
-  known: Whereabouts,
+  addressing: Whereabouts,
 ): boolean {
   const { replicaAnnounceIp: host, replicaAnnouncePort, port } = node.config;
-  return isFoundAt({ host, port: replicaAnnouncePort || port }, node, from, nodes, known);
+  return isReachableAt({ host, port: replicaAnnouncePort || port }, node, from, nodes, addressing);
 }
 
-/** Those that the other Sentinels find where they say that they are. */
+/** The Sentinels that other Sentinels can reach at their announced addresses. */
 export function foundByOthers(
   sentinels: readonly SentinelNode[],
-  known: Whereabouts,
+  addressing: Whereabouts,
 ): readonly SentinelNode[] {
   return sentinels.filter((sentinel) => {
     const { announceIp, announcePort, port } = sentinel.config;
     const other = sentinels.find((each) => each !== sentinel)?.name;
-    const place = { host: announceIp ?? '', port: announcePort || port };
-    return isFoundAt(place, sentinel, other, sentinels, known);
+    const hostPort = { host: announceIp ?? '', port: announcePort || port };
+    return isReachableAt(hostPort, sentinel, other, sentinels, addressing);
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Images of bitnami's that are configured by variables: their entry point writes the configuration file, if it is to call their
- * `run.sh`. Any other command finds the file that the image comes with.
+ * Emulates Bitnami's images, which are configured by environment variables. Their entry point writes the
+ * configuration file only if the command calls `run.sh`; any other command gets the image's default file.
  */
 import { type App, appNamed, comesWith, filesOf, type Starting } from './bitnami/apps.ts';
 import { isRead } from './bitnami/readVariables.ts';
@@ -11,11 +11,14 @@ import type { Call, Container, Failure } from './container.ts';
 import { type Entry, entryOf, FileError, writeFile } from './files.ts';
 import type { Image } from './image.ts';
 
-const NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::([^@]*))?(?:@.*)?$/;
+const IMAGE_NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::([^@]*))?(?:@.*)?$/;
 
-/** An image as its registry has it; null: none of these. */
+/**
+ * Describes a Bitnami image as pulled from its registry. Null if the name is not a Bitnami Redis or Valkey
+ * image.
+ */
 export function bitnamiImage(name: string): Image | null {
-  const [, appName, tag = ''] = NAME.exec(name) ?? [];
+  const [, appName, tag = ''] = IMAGE_NAME.exec(name) ?? [];
   const app = appName === undefined ? undefined : appNamed(appName);
   if (app === undefined) return null;
   const version = /^\d+(\.\d+)*/.exec(tag)?.[0] ?? '';
@@ -37,48 +40,48 @@ export function bitnamiImage(name: string): Image | null {
   };
 }
 
-/** Whether a variable says something to the scripts of such an image, or of one that is built on it. */
+/** Whether the scripts of a Bitnami image, or of an image built on one, read an environment variable. */
 export function isReadBy({ environment }: Image, variable: string): boolean {
   const app = appNamed(environment.get('BITNAMI_APP_NAME') ?? '');
   return app !== undefined && isRead(app, variable);
 }
 
-/** The files of such an image. */
+/** The files that a Bitnami image ships with. */
 export function bitnamiFiles({ name }: Image): readonly (readonly [path: string, entry: Entry])[] {
-  const app = appNamed(NAME.exec(name)?.[1] ?? '');
+  const app = appNamed(IMAGE_NAME.exec(name)?.[1] ?? '');
   return app === undefined ? [] : filesOf(app);
 }
 
-function startingOf(app: App, call: Call, { files, address }: Container): Starting {
+function setupContextOf(app: App, call: Call, { files, address }: Container): Starting {
   const { environment, isRoot } = call;
   const version = (environment.get('APP_VERSION') || null)?.split('.').map(Number) ?? [];
   return { app, get: variablesOf(call, files), files, address, isRoot, version };
 }
 
-function ended(status: number, message: string): Failure {
+function exitFailure(status: number, message: string): Failure {
   return { why: 'ended', status, message };
 }
 
-/** Null: the configuration is written. */
-function setUp(starting: Starting): Failure | null {
+/** Writes the configuration file. Null on success. */
+function setUp(setup: Starting): Failure | null {
   try {
-    const message = starting.app.isSentinel ? setUpSentinel(starting) : setUpServer(starting);
-    return message === null ? null : ended(1, message);
+    const message = setup.app.isSentinel ? setUpSentinel(setup) : setUpServer(setup);
+    return message === null ? null : exitFailure(1, message);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return ended(1, error.message);
+    return exitFailure(1, error.message);
   }
 }
 
-type Script = (starting: Starting, args: readonly string[], call: Call) => Call | Failure;
+type Script = (setup: Starting, args: readonly string[], call: Call) => Call | Failure;
 
-const entrypoint: Script = (starting, words, call) => {
-  const { app, files } = starting;
-  // A folder that is mounted there gets the file that the image comes with.
+const entrypoint: Script = (setup, words, call) => {
+  const { app, files } = setup;
+  // A folder mounted over the configuration folder receives the image's default file.
   if (entryOf(files, app.config) === null) writeFile(files, app.config, comesWith(app));
-  const runs = app.isSentinel ? `/opt/bitnami/scripts/${app.name}/run.sh` : '/run.sh';
-  const stopped = words.join(' ').includes(runs) ? setUp(starting) : null;
-  return stopped ?? { ...call, words };
+  const runScriptPath = app.isSentinel ? `/opt/bitnami/scripts/${app.name}/run.sh` : '/run.sh';
+  const failure = words.join(' ').includes(runScriptPath) ? setUp(setup) : null;
+  return failure ?? { ...call, words };
 };
 
 const run: Script = ({ app, get }, args, call) => {
@@ -90,15 +93,19 @@ const run: Script = ({ app, get }, args, call) => {
 
 const SCRIPTS: ReadonlyMap<string, Script> = new Map([
   ['entrypoint', entrypoint],
-  ['setup', (starting) => setUp(starting) ?? ended(0, '')],
+  ['setup', (setup) => setUp(setup) ?? exitFailure(0, '')],
   ['run', run],
 ]);
 
-/** `bitnami <image> <script> <arguments>` does what the script of the image does. */
+/**
+ * Emulates an image's script, invoked as `bitnami <image> <script> <arguments>`. Returns the next command or
+ * a failure.
+ */
 export function bitnami(call: Call, container: Container): Call | Failure {
   const [, appName = '', scriptName = '', ...args] = call.words;
   const app = appNamed(appName);
   const script = SCRIPTS.get(scriptName);
-  if (app === undefined || script === undefined) return ended(127, `${call.words.join(' ')}: not found`);
-  return script(startingOf(app, call, container), args, call);
+  if (app === undefined || script === undefined)
+    return exitFailure(127, `${call.words.join(' ')}: not found`);
+  return script(setupContextOf(app, call, container), args, call);
 }

@@ -1,158 +1,171 @@
-/** A container that is to start, and what became of it. */
+/** Types for emulating a container's startup: the container, its command, and the result. */
 
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import type { ContainerFiles } from './files.ts';
 import type { BuildStep } from './image.ts';
 
-/** A program that is called: its name and arguments, and what it inherits. */
+/** A program invocation: the program's name and arguments, and the process state that it inherits. */
 export interface Call {
   readonly words: readonly string[];
   readonly environment: ReadonlyMap<string, string>;
   readonly folder: string;
   readonly isRoot: boolean;
-  /** The folder whose files the entry point has given to the user `redis`, as whom the program runs. */
+  /** The folder whose files the entry point has chowned to the user `redis`, which runs the program. */
   readonly owned?: string;
-  /** What is piped into it. */
+  /** The program's standard input. */
   readonly input: string;
 }
 
-/** What has to be true of a service before a container that depends on it starts. */
+/** A `depends_on` condition: the state that a service must reach before a dependent container starts. */
 export type Need = {
   readonly service: string;
   readonly until: 'started' | 'healthy' | 'completed';
 };
 
-/** Where a container stands among the others of its project: its script may ask them. */
+/**
+ * A container's identity, addresses and dependencies in its project, which start scripts need to reach other
+ * containers.
+ */
 export interface Site {
-  /** As people call it: `sentinel-2`. */
+  /** The display name, such as `sentinel-2`. */
   readonly name: string;
   readonly service: string;
-  /** Containers that share one find each other at 127.0.0.1. */
+  /** Containers on the same machine reach each other at 127.0.0.1. */
   readonly machine: string;
   readonly addresses: readonly string[];
-  /** `extra_hosts`: name → address. */
+  /** `extra_hosts`: maps a hostname to an address. */
   readonly extraHosts: ReadonlyMap<string, string>;
-  /** Ports of the host that lead to it → its own. */
+  /** Maps a published host port to the container's port. */
   readonly published: ReadonlyMap<number, number>;
-  /** Null: no server of Redis' family that we know of. */
+  /** The server in the image. Null if the image has no known Redis-compatible server. */
   readonly version: ServerVersion | null;
   readonly needs: readonly Need[];
-  /** Docker starts it again when it ends. */
+  /** Whether Docker restarts the container when it exits. */
   readonly isRestarted: boolean;
 }
 
 export interface Container {
   readonly site: Site;
-  /** Its host name; a short id of Docker's where none is given. */
+  /** The container's hostname; Docker's short container id if none is configured. */
   readonly hostname: string;
   readonly address: string;
-  /** As Docker calls who has that address: `project-redis-1.default`. */
+  /**
+   * The name that a reverse DNS lookup of the container's address returns, such as `project-redis-1.default`.
+   */
   readonly fullName: string;
-  /** Other containers on its networks, by every name that leads to them. */
+  /** Maps every hostname of the other containers on this container's networks to their addresses. */
   readonly hosts: ReadonlyMap<string, readonly string[]>;
-  /** `sh` is busybox's in Alpine images, dash in Debian's. */
+  /** Whether the image is Alpine, where `sh` is BusyBox ash; in Debian it is dash. */
   readonly isAlpine: boolean;
-  /** Text of all RUN steps of its image: packages that are installed there. */
+  /** The text of all RUN steps of the image, which is searched for installed packages. */
   readonly installed: string;
   readonly files: ContainerFiles;
-  /** What is left of the build of its image: it needs a shell. */
+  /** The remaining build steps of the image, which need a shell. */
   readonly build: readonly BuildStep[];
   readonly call: Call;
-  /** Variables whose effect is looked for by starting it again (`trials.ts`); left out: it starts once. */
+  /**
+   * Variables to test for an effect by starting the container again (`startupTrials.ts`). If omitted, the
+   * container starts only once.
+   */
   readonly tried?: readonly string[];
 }
 
-/** A Redis server or a Sentinel that starts in a container. */
+/** A Redis server or Sentinel that a container starts. */
 export interface StartedServer {
-  /** Its name as called, then its arguments. */
+  /** The command line: the program name as invoked, then the arguments. */
   readonly words: readonly string[];
   readonly folder: string;
   readonly input: string;
   readonly isRoot: boolean;
   readonly owned?: string;
-  /** As they were at that moment. */
+  /** A snapshot of the container's files when the server started. */
   readonly files: ContainerFiles;
 }
 
-/** REPLICAOF, as a script tells a server that runs already. */
+/** A REPLICAOF command that a script sends to a running server. */
 export interface Order {
-  /** Empty: one of its own container. */
+  /** The target server's host; empty for a server in the script's own container. */
   readonly host: string;
   readonly port: number;
-  /** Null: REPLICAOF NO ONE. */
+  /** The new master. Null for REPLICAOF NO ONE. */
   readonly master: { readonly host: string; readonly port: number } | null;
 }
 
-/** How the start of a container went. */
+/** The result of starting a container. */
 export interface Start {
-  /** In the order in which they start. */
+  /** The servers that started, in start order. */
   readonly servers: readonly StartedServer[];
-  /** In the order in which they are given. */
+  /** The REPLICAOF commands that the start script sent, in order. */
   readonly orders?: readonly Order[];
-  /** What its script asks servers, each question once. */
+  /** The distinct redis-cli invocations of the start script. */
   readonly questions?: readonly string[];
-  /** Its script asks other containers who is master, and heeds it: at each start. */
+  /**
+   * True if the start script asks other containers for the current master at every start and uses the answer.
+   */
   readonly findsMaster?: boolean;
-  /** Set where no server started. */
+  /** Why no server started; null if one did. */
   readonly failure: Failure | null;
-  /** Of a container that was started several times. */
+  /** Set if the container was started again for trials. */
   readonly lessons?: Lessons;
 }
 
-/** What starting a container again tells of it. */
+/** The findings from starting a container again. */
 export interface Lessons {
-  /** Of each server: what it wrote into its configuration file counts after a restart. */
+  /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];
-  /** Variables that change nothing. */
+  /** Environment variables that have no effect. */
   readonly idle: readonly string[];
 }
 
-/** A server that a script asked in vain. */
+/** The server that a start script was last waiting for. */
 export interface Awaited {
   readonly host: string;
   readonly port: number;
-  /** Null: none is found there. */
+  /** The name of the container at that address. Null if there is none. */
   readonly container: string | null;
-  readonly why: /** No container has that name. */
+  readonly why: /** No container has that hostname. */
     | 'unknown'
-    /** It runs, and nothing listens at that port. */
+    /** The container runs, but nothing listens on that port. */
     | 'no-server'
-    /** It has ended, or its server does not start. */
+    /** The container has exited, or its server does not start. */
     | 'ended'
-    /** It starts later, as it depends on others. */
+    /** The container has not started yet, because it depends on other services. */
     | 'not-started'
-    /** Its own start waits for another server. */
+    /** The container's own start script is waiting for another server. */
     | 'waits'
-    /** It answers, and the script wants another answer. */
+    /** The server replies, but the script is waiting for a different reply. */
     | 'answers';
-  /** What it says, whom it waits for, or what has to be true first. */
+  /**
+   * Detail for `why`: the server's reply, the open ports, the host that the container waits for, or the
+   * service that it depends on.
+   */
   readonly what: string;
 }
 
 export type Failure =
-  /** A program that is none of Redis': the container is somebody else's business. */
+  /** The container runs a program that is unrelated to Redis. */
   | { readonly why: 'other-program'; readonly program: string }
-  /** Its server goes into the background, and the container ends with its first process. */
+  /** The server daemonizes, so the container's first process exits and the container stops. */
   | { readonly why: 'daemon'; readonly program: string }
-  /** The container ends with these words. */
+  /** The container exits with this status and message. */
   | {
       readonly why: 'ended';
       readonly status: number;
       readonly message: string;
       readonly awaited?: Awaited;
-      /** A program that the script calls last, and that nobody here knows. */
+      /** The last program that the script called, if the emulation does not know it. */
       readonly unknown?: string;
     }
-  /** The start takes too long or loops; what it says meanwhile, if anything. */
+  /** The startup loops or exceeds the time limit. `message` is the script's last output, if any. */
   | { readonly why: 'endless'; readonly message?: string; readonly awaited?: Awaited };
 
-/** The server that a call starts, with the files as they are. */
+/** Describes the server that an invocation starts, with a snapshot of the current files. */
 export function serverOf(
   { words, folder, input, isRoot, owned }: Call,
   files: ContainerFiles,
 ): StartedServer {
-  const now = { ...files, written: new Map(files.written), read: new Set(files.read) };
-  return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), files: now };
+  const snapshot = { ...files, written: new Map(files.written), read: new Set(files.read) };
+  return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), files: snapshot };
 }
 
 export function failed(failure: Failure): Start {

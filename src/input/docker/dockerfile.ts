@@ -1,4 +1,6 @@
-/** `build:` → the image that it makes: the last stage of its Dockerfile, on top of what it is built from. */
+/**
+ * Evaluates a `build:` section into an image: the target stage of the Dockerfile on top of its base image.
+ */
 import { basename, dirname, join, posix, relative } from 'node:path';
 import { durationMs } from '../../util/parsing/goDuration.ts';
 import { addError, type Problems, startOf } from '../../util/parsing/problems.ts';
@@ -11,27 +13,29 @@ import { type BuildStep, type Image, PATH } from './image.ts';
 import { installedServer } from './installedServer.ts';
 import { imageNamed } from './knownImages.ts';
 
-/** A stage while its instructions are read. */
-interface Stage {
+/** A build stage whose instructions are being evaluated. */
+interface BuildStage {
   readonly name: string;
   image: Image;
-  /** ARG and ENV, for `$NAME` in what follows. */
+  /** The ARG and ENV values, for expanding `$NAME` in later instructions. */
   readonly variables: Map<string, string>;
   readonly environment: Map<string, string>;
-  /** An ENTRYPOINT drops the CMD of the base image, but not one of its own stage. */
+  /**
+   * Whether this stage has a CMD. An ENTRYPOINT resets the base image's CMD, but not a CMD of the same stage.
+   */
   hasCommand: boolean;
 }
 
-interface Reading {
+interface BuildState {
   readonly build: Build;
   readonly problems: Problems;
-  readonly stages: Stage[];
-  /** ARG before the first FROM. */
-  readonly before: Map<string, string>;
+  readonly stages: BuildStage[];
+  /** The ARG values declared before the first FROM. */
+  readonly globalArgs: Map<string, string>;
 }
 
-/** `ENV a=b c="d e"`, and `ENV a b c`. */
-function pairsIn(
+/** Parses both forms of ENV: `ENV a=b c="d e"` and `ENV a b c`. */
+function parseEnvPairs(
   text: string,
   variables: ReadonlyMap<string, string>,
 ): readonly (readonly [string, string])[] {
@@ -41,31 +45,31 @@ function pairsIn(
     return [[name, expand(rest.join(' '), variables)]];
   }
   return words.map((word) => {
-    const at = word.indexOf('=');
-    return [word.slice(0, at), expand(word.slice(at + 1), variables)];
+    const index = word.indexOf('=');
+    return [word.slice(0, index), expand(word.slice(index + 1), variables)];
   });
 }
 
-/** `ARG NAME=default`: what the build is given counts. */
-function readArgument(text: string, { build, before }: Reading, variables: Map<string, string>): void {
+/** Applies `ARG NAME=default`. A build argument overrides the default. */
+function applyArg(text: string, { build, globalArgs }: BuildState, variables: Map<string, string>): void {
   for (const word of splitArguments(text)) {
     const [name = '', ...rest] = word.split('=');
-    const fallback = rest.length > 0 ? expand(rest.join('='), variables) : before.get(name);
+    const fallback = rest.length > 0 ? expand(rest.join('='), variables) : globalArgs.get(name);
     const value = build.args.get(name) ?? fallback;
     if (value !== undefined) variables.set(name, value);
   }
 }
 
-/** Words of a shell, where they are no list. */
-function wordsOf(text: string): readonly string[] {
+/** Parses a CMD or ENTRYPOINT: exec form as is, shell form wrapped in `/bin/sh -c`. */
+function parseCommand(text: string): readonly string[] {
   return execForm(text) ?? (text === '' ? [] : ['/bin/sh', '-c', text]);
 }
 
-function startStage({ text }: Instruction, { stages, before }: Reading): void {
+function startStage({ text }: Instruction, { stages, globalArgs }: BuildState): void {
   const [base = '', as, name = ''] = splitArguments(text);
-  const wanted = expand(base, before);
-  const earlier = stages.find((stage) => stage.name === wanted.toLowerCase());
-  const image = earlier?.image ?? imageNamed(wanted);
+  const baseName = expand(base, globalArgs);
+  const earlier = stages.find((stage) => stage.name === baseName.toLowerCase());
+  const image = earlier?.image ?? imageNamed(baseName);
   const environment = new Map(image.environment);
   stages.push({
     name: as?.toLowerCase() === 'as' ? name.toLowerCase() : String(stages.length),
@@ -76,15 +80,15 @@ function startStage({ text }: Instruction, { stages, before }: Reading): void {
   });
 }
 
-/** Names in the context that a source with `*`, `?` or `[` stands for. */
-function matching(folder: string, pattern: string): readonly string[] {
+/** Expands a COPY source that may contain `*`, `?` or `[` to paths in the build context. */
+function expandGlob(folder: string, pattern: string): readonly string[] {
   if (!/[*?[]/.test(pattern)) return [join(folder, pattern)];
   const source = posix
     .basename(pattern)
     .replace(/[.+^${}()|\\]/g, '\\$&')
     .replace(/\*/g, '.*')
     .replace(/\?/g, '.');
-  const parents = matching(folder, posix.dirname(pattern));
+  const parents = expandGlob(folder, posix.dirname(pattern));
   return parents.flatMap((parent) =>
     listFolder(parent)
       .filter((name) => new RegExp(`^${source}$`).test(name))
@@ -92,8 +96,8 @@ function matching(folder: string, pattern: string): readonly string[] {
   );
 }
 
-/** What another stage has at a path, if that was copied from this machine. */
-function copiedBy(stage: Stage, path: string): readonly string[] {
+/** The local files that an earlier stage copied to `path`. */
+function localFilesCopiedTo(stage: BuildStage, path: string): readonly string[] {
   return stage.image.steps.flatMap((step) => {
     if (step.do !== 'copy' || !('path' in step.from)) return [];
     const isFolder = step.to.endsWith('/') && pathKind(step.from.path) !== 'folder';
@@ -103,33 +107,33 @@ function copiedBy(stage: Stage, path: string): readonly string[] {
   });
 }
 
-/** The files of this machine that a source stands for. */
-function sourcesOf(
+/** Resolves a COPY or ADD source to files on the local machine. */
+function resolveSource(
   source: string,
   instruction: Instruction,
-  { build, stages, problems }: Reading,
+  { build, stages, problems }: BuildState,
 ): readonly string[] {
   const from = instruction.flags.get('from');
   const stage = stages.find(({ name }) => name === from?.toLowerCase());
-  if (stage !== undefined) return copiedBy(stage, posix.resolve('/', source));
+  if (stage !== undefined) return localFilesCopiedTo(stage, posix.resolve('/', source));
   const context = from === undefined ? build.context : build.contexts.get(from);
-  // What comes from other images or from the net is no configuration of ours.
+  // Skip sources from other images or from URLs: they are not the project's configuration.
   if (context === undefined || /^\w+:\/\/|^git@/.test(source)) return [];
-  // A `..` ends at the top of the context.
-  const found = matching(context, posix.join('/', source)).filter(
+  // `..` cannot climb above the root of the build context.
+  const paths = expandGlob(context, posix.join('/', source)).filter(
     (path) => pathKind(path) !== 'missing' && isWithin(context, path),
   );
-  if (found.length === 0) {
+  if (paths.length === 0) {
     addError(problems, instruction.at, `the image cannot be built: ${source} is not in the build context`, {
       found: `${instruction.name} ${instruction.text}`,
       expected: `a file below ${relative(dirname(build.at.file), context) || '.'}`,
       hint: `paths of ${instruction.name} begin at the context, whatever folder the Dockerfile is in`,
     });
   }
-  return found;
+  return paths;
 }
 
-function copy(instruction: Instruction, stage: Stage, reading: Reading): readonly BuildStep[] {
+function copySteps(instruction: Instruction, stage: BuildStage, state: BuildState): readonly BuildStep[] {
   const { text, documents, flags, at } = instruction;
   const words = (execForm(text) ?? splitArguments(text)).map((word) => expand(word, stage.variables));
   const last = words.at(-1) ?? '';
@@ -137,41 +141,46 @@ function copy(instruction: Instruction, stage: Stage, reading: Reading): readonl
   const isFolder = /(^|\/)\.?$/.test(last) || words.length > 2;
   const to = isFolder && folder !== '/' ? `${folder}/` : folder;
   const mode = flags.has('chmod') ? Number.parseInt(flags.get('chmod')!, 8) : null;
-  const given = flags.has('chown') ? { owner: flags.get('chown')! } : {};
+  const ownership = flags.has('chown') ? { owner: flags.get('chown')! } : {};
   return words.slice(0, -1).flatMap((source): readonly BuildStep[] => {
     const [, document] = /^<<-?(\w+)$/.exec(source) ?? [];
     if (document !== undefined) {
       const name = isFolder ? posix.join(to, document) : to;
-      return [{ do: 'copy', from: { text: documents.get(document) ?? '' }, to: name, mode, ...given, at }];
+      return [
+        { do: 'copy', from: { text: documents.get(document) ?? '' }, to: name, mode, ...ownership, at },
+      ];
     }
-    return sourcesOf(source, instruction, reading).map((path) => ({
+    return resolveSource(source, instruction, state).map((path) => ({
       do: 'copy',
       from: { path },
       to,
       mode,
-      ...given,
+      ...ownership,
       at,
     }));
   });
 }
 
-/** A here-document alone is the script; one behind a command is piped into it. */
-function run({ text, documents, at }: Instruction, stage: Stage): BuildStep {
+/**
+ * Converts a RUN instruction. A lone here-document is the script; one that follows a command is that
+ * command's input.
+ */
+function runStep({ text, documents, at }: Instruction, stage: BuildStage): BuildStep {
   const [first] = documents;
-  const isAlone = first !== undefined && /^<<-?["']?\w+["']?$/.test(text);
+  const isLoneHeredoc = first !== undefined && /^<<-?["']?\w+["']?$/.test(text);
   const rest = [...documents].map(([name, document]) => `\n${document}${name}`).join('');
   const words = execForm(text);
   return {
     do: 'run',
-    script: isAlone ? first[1] : (words?.map((word) => `'${word}'`).join(' ') ?? text) + rest,
+    script: isLoneHeredoc ? first[1] : (words?.map((word) => `'${word}'`).join(' ') ?? text) + rest,
     folder: stage.image.workingFolder,
     environment: new Map([...stage.variables, ...stage.environment]),
     at,
   };
 }
 
-/** `HEALTHCHECK --interval=5s CMD redis-cli ping`, `HEALTHCHECK NONE` */
-function healthCheck({ text, flags }: Instruction): WrittenCheck {
+/** Parses `HEALTHCHECK --interval=5s CMD redis-cli ping` or `HEALTHCHECK NONE`. */
+function parseHealthCheck({ text, flags }: Instruction): WrittenCheck {
   const [, command = ''] = /^CMD\s+(.*)$/is.exec(text.trim()) ?? [];
   const list = execForm(command);
   const ms = (flag: string) => durationMs(flags.get(flag) ?? '') ?? 0;
@@ -185,27 +194,29 @@ function healthCheck({ text, flags }: Instruction): WrittenCheck {
   };
 }
 
-type Reader = (instruction: Instruction, stage: Stage, reading: Reading) => Partial<Image>;
+type InstructionHandler = (instruction: Instruction, stage: BuildStage, state: BuildState) => Partial<Image>;
 
 const withSteps =
-  (steps: (instruction: Instruction, stage: Stage, reading: Reading) => readonly BuildStep[]): Reader =>
-  (instruction, stage, reading) => ({
-    steps: [...stage.image.steps, ...steps(instruction, stage, reading)],
+  (
+    steps: (instruction: Instruction, stage: BuildStage, state: BuildState) => readonly BuildStep[],
+  ): InstructionHandler =>
+  (instruction, stage, state) => ({
+    steps: [...stage.image.steps, ...steps(instruction, stage, state)],
   });
 
-/** What an instruction changes in the image. Those that are not here change nothing that a server could notice. */
-const READERS: ReadonlyMap<string, Reader> = new Map<string, Reader>([
+/** How each instruction changes the image. Instructions that are not listed cannot affect a server. */
+const INSTRUCTION_HANDLERS: ReadonlyMap<string, InstructionHandler> = new Map<string, InstructionHandler>([
   [
     'ARG',
-    ({ text }, { variables }, reading) => {
-      readArgument(text, reading, variables);
+    ({ text }, { variables }, state) => {
+      applyArg(text, state, variables);
       return {};
     },
   ],
   [
     'ENV',
     ({ text }, { variables, environment }) => {
-      for (const [name, value] of pairsIn(text, variables)) {
+      for (const [name, value] of parseEnvPairs(text, variables)) {
         variables.set(name, value);
         environment.set(name, value);
       }
@@ -218,40 +229,43 @@ const READERS: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       workingFolder: posix.resolve(image.workingFolder, expand(text, variables)),
     }),
   ],
-  ['HEALTHCHECK', (instruction) => ({ healthCheck: healthCheck(instruction) })],
+  ['HEALTHCHECK', (instruction) => ({ healthCheck: parseHealthCheck(instruction) })],
   ['USER', ({ text }, { variables }) => ({ user: expand(text, variables) })],
-  ['COPY', withSteps(copy)],
-  ['ADD', withSteps(copy)],
-  ['RUN', withSteps((instruction, stage) => [run(instruction, stage)])],
+  ['COPY', withSteps(copySteps)],
+  ['ADD', withSteps(copySteps)],
+  ['RUN', withSteps((instruction, stage) => [runStep(instruction, stage)])],
   [
     'CMD',
     ({ text }, stage) => {
       stage.hasCommand = true;
-      return { command: wordsOf(text) };
+      return { command: parseCommand(text) };
     },
   ],
   [
     'ENTRYPOINT',
     ({ text }, { image, hasCommand }) => ({
-      entrypoint: wordsOf(text),
+      entrypoint: parseCommand(text),
       command: hasCommand ? image.command : [],
     }),
   ],
 ]);
 
-/** The way out where the folder of a build is missing. */
+/** The hint for a build context folder that does not exist. */
 export const FOLDER_MISSING =
   'get the project that it belongs to (git submodule update --init, or clone it), or mend build:';
 
-/** The file that a build takes: BuildKit takes `dockerfile`, too, where nobody names another. Null: there is none. */
+/**
+ * The path of a build's Dockerfile, or null if it is missing. Like BuildKit, falls back from `Dockerfile` to
+ * `dockerfile`.
+ */
 export function findDockerfile({ dockerfile }: Build): string | null {
   if ('text' in dockerfile) return dockerfile.at.file;
-  const small =
+  const lowercase =
     basename(dockerfile.file) === 'Dockerfile' ? [join(dirname(dockerfile.file), 'dockerfile')] : [];
-  return [dockerfile.file, ...small].find((file) => pathKind(file) === 'file') ?? null;
+  return [dockerfile.file, ...lowercase].find((file) => pathKind(file) === 'file') ?? null;
 }
 
-function textOf(build: Build, problems: Problems): { text: string; file: string } | null {
+function readDockerfile(build: Build, problems: Problems): { text: string; file: string } | null {
   const { dockerfile, at, context } = build;
   if ('text' in dockerfile) return { text: dockerfile.text, file: dockerfile.at.file };
   const opened = readText(findDockerfile(build) ?? dockerfile.file);
@@ -274,22 +288,22 @@ function textOf(build: Build, problems: Problems): { text: string; file: string 
   return null;
 }
 
-/** Null: it cannot be built, and `problems` say why. */
+/** Evaluates a build. Returns null and adds the reason to `problems` if the image cannot be built. */
 export function readBuild(build: Build, problems: Problems): Image | null {
-  const source = textOf(build, problems);
+  const source = readDockerfile(build, problems);
   if (source === null) return null;
   const start = 'text' in build.dockerfile ? build.dockerfile.at : startOf(source.file);
-  const reading: Reading = { build, problems, stages: [], before: new Map() };
+  const state: BuildState = { build, problems, stages: [], globalArgs: new Map() };
   for (const instruction of parseDockerfile(source.text, start)) {
-    const stage = reading.stages.at(-1);
-    if (instruction.name === 'FROM') startStage(instruction, reading);
+    const stage = state.stages.at(-1);
+    if (instruction.name === 'FROM') startStage(instruction, state);
     else if (stage !== undefined) {
-      const change = READERS.get(instruction.name)?.(instruction, stage, reading);
+      const change = INSTRUCTION_HANDLERS.get(instruction.name)?.(instruction, stage, state);
       if (change !== undefined) stage.image = { ...stage.image, ...change };
-    } else if (instruction.name === 'ARG') readArgument(instruction.text, reading, reading.before);
+    } else if (instruction.name === 'ARG') applyArg(instruction.text, state, state.globalArgs);
   }
-  const wanted = reading.stages.find(({ name }) => name === build.target?.toLowerCase());
-  const last = wanted ?? reading.stages.at(-1);
+  const targetStage = state.stages.find(({ name }) => name === build.target?.toLowerCase());
+  const last = targetStage ?? state.stages.at(-1);
   if (last !== undefined) {
     const { image } = last;
     return { ...image, server: image.server ?? installedServer(source.text, image.name) };

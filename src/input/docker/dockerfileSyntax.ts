@@ -1,15 +1,15 @@
-/** The syntax of a Dockerfile: instructions with their positions, words, variables, here-documents. */
+/** Parses Dockerfile syntax: instructions with their positions, words, variables and here-documents. */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 
 export interface Instruction {
-  /** In capitals. */
+  /** The instruction name in upper case. */
   readonly name: string;
-  /** `--from=build` → from: build. */
+  /** The flags: `--from=build` maps `from` to `build`. */
   readonly flags: ReadonlyMap<string, string>;
-  /** Without the flags; lines joined. */
+  /** The arguments without the flags, with continuation lines joined. */
   readonly text: string;
   readonly at: Position;
-  /** Name → text. */
+  /** Maps a here-document's delimiter to its text. */
   readonly documents: ReadonlyMap<string, string>;
 }
 
@@ -20,19 +20,21 @@ interface Line {
 
 const HERE_DOCUMENT = /<<(-?)(["']?)([A-Za-z_]\w*)\2/g;
 
-/** The lines that a here-document takes away from those that follow. */
-function takeDocument(lines: Line[], name: string, withoutTabs: boolean): string {
-  const own: string[] = [];
+/** Removes a here-document from the start of `lines` and returns its text. */
+function takeHereDocument(lines: Line[], name: string, withoutTabs: boolean): string {
+  const body: string[] = [];
   while (lines.length > 0) {
     const line = lines.shift()!;
     const text = withoutTabs ? line.text.replace(/^\t+/, '') : line.text;
     if (text === name) break;
-    own.push(`${text}\n`);
+    body.push(`${text}\n`);
   }
-  return own.join('');
+  return body.join('');
 }
 
-/** Joins a line with those that continue it; comments and empty lines among them do not count. */
+/**
+ * Removes a line and its continuation lines from `lines` and joins them, skipping comments and empty lines.
+ */
 function takeLogicalLine(lines: Line[], continuation: RegExp): string {
   const parts: string[] = [];
   while (lines.length > 0) {
@@ -69,14 +71,14 @@ export function parseDockerfile(text: string, at: Position): readonly Instructio
     }
     const whole = takeLogicalLine(lines, continuation).trim();
     const name = /^\S+/.exec(whole)![0].toUpperCase();
-    const own = whole.slice(name.length);
+    const args = whole.slice(name.length);
     const { flags, rest } = WITH_FLAGS.includes(name)
-      ? takeFlags(own)
-      : { flags: new Map<string, string>(), rest: own.trim() };
+      ? takeFlags(args)
+      : { flags: new Map<string, string>(), rest: args.trim() };
     const documents = new Map<string, string>();
     if (['COPY', 'ADD', 'RUN'].includes(name)) {
       for (const [, dash, , document] of rest.matchAll(HERE_DOCUMENT)) {
-        documents.set(document!, takeDocument(lines, document!, dash === '-'));
+        documents.set(document!, takeHereDocument(lines, document!, dash === '-'));
       }
     }
     const column = first.length - first.trimStart().length + 1;
@@ -85,7 +87,7 @@ export function parseDockerfile(text: string, at: Position): readonly Instructio
   return instructions;
 }
 
-/** `["a", "b"]`; null: the text is not in that form, so it is for a shell. */
+/** Parses the exec form, `["a", "b"]`. Null if the text is in shell form. */
 export function execForm(text: string): readonly string[] | null {
   if (!text.startsWith('[')) return null;
   try {
@@ -98,8 +100,8 @@ export function execForm(text: string): readonly string[] | null {
 
 type Variables = ReadonlyMap<string, string>;
 
-/** `$X`, `${X}`, `${X:-y}`, `${X:+y}`, and without the colon. */
-function valueFor(source: string, variables: Variables): string {
+/** Evaluates `$X`, `${X}`, `${X:-y}`, `${X:+y}` and the forms without the colon. */
+function evaluateVariable(source: string, variables: Variables): string {
   const [, name = '', colon, operator, other = ''] = /^(\w+)(?:(:?)([-+?])(.*))?$/s.exec(source) ?? [];
   const value = variables.get(name);
   const isSet = value !== undefined && !(colon === ':' && value === '');
@@ -108,27 +110,27 @@ function valueFor(source: string, variables: Variables): string {
   return value ?? '';
 }
 
-const PIECE = /\\([\s\S])|'([^']*)'|"((?:\\[\s\S]|[^"\\])*)"|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g;
+const TOKEN = /\\([\s\S])|'([^']*)'|"((?:\\[\s\S]|[^"\\])*)"|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g;
 
-/** Puts the values of variables in their places and takes quotes away. */
+/** Substitutes variables and removes quotes. */
 export function expand(text: string, variables: Variables): string {
-  return text.replace(PIECE, (whole, escaped, single, double, braced, bare) => {
+  return text.replace(TOKEN, (whole, escaped, single, double, braced, bare) => {
     if (escaped !== undefined) return escaped;
     if (single !== undefined) return single;
     if (double !== undefined) return expandQuoted(double, variables);
     const source = braced ?? bare;
-    return source === undefined ? whole : valueFor(source, variables);
+    return source === undefined ? whole : evaluateVariable(source, variables);
   });
 }
 
 function expandQuoted(text: string, variables: Variables): string {
   return text.replace(
     /\\(["\\$])|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g,
-    (_, escaped, braced, bare) => escaped ?? valueFor(braced ?? bare, variables),
+    (_, escaped, braced, bare) => escaped ?? evaluateVariable(braced ?? bare, variables),
   );
 }
 
-/** Words as written, with their quotes. */
+/** Splits text into words, keeping their quotes. */
 export function splitArguments(text: string): readonly string[] {
   return text.match(/(?:\\[\s\S]|'[^']*'|"(?:\\[\s\S]|[^"\\])*"|\$\{[^}]*\}|[^\s'"\\]|['"])+/g) ?? [];
 }

@@ -1,27 +1,27 @@
 /**
- * The files of a container as its processes see them: what was written there, over what is mounted, over what the image has.
- * Plain data and functions on it, so that a thread can hand it over. Nothing is ever written to this machine.
+ * A container's layered file system: written files over mounts over the image. It is plain data plus
+ * functions, so that it can be passed between threads. Nothing is ever written to the local machine.
  */
 import { realpathSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { listFolder, type Opened, pathKind, readText } from '../../util/parsing/source.ts';
 
-/** Something that is visible in a container at `target`. */
+/** A bind mount, volume or inline file that is visible in a container at `target`. */
 export interface Mount {
   readonly target: string;
-  /** A path on this machine; null: a volume that starts empty, or `content`. */
+  /** A path on the local machine. Null for an initially empty volume or for inline `content`. */
   readonly source: string | null;
-  /** Inline text in place of a file. */
+  /** Inline text that is used instead of a source file. */
   readonly content: string | null;
   readonly readOnly: boolean;
-  /** A volume that Docker makes, for root where the image has no such folder. */
+  /** Set for a volume that Docker creates, which root owns unless the image has the target folder. */
   readonly isRoots?: true;
-  /** Where it is written. */
+  /** Where the Compose file declares the mount. */
   readonly at: Position;
 }
 
-/** `gone` hides what lies below it in another layer. */
+/** A file system entry. `gone` is a whiteout: it hides the path in lower layers. */
 export type Entry =
   | {
       readonly kind: 'file';
@@ -39,11 +39,11 @@ export interface ContainerFiles {
   readonly image: ReadonlyMap<string, Entry>;
   readonly mounts: readonly Mount[];
   readonly written: Layer;
-  /** Files of this machine that were read in the container. */
+  /** Paths of the local files that the container has read. */
   readonly read: Set<string>;
 }
 
-/** As the C library names them. */
+/** POSIX error codes. */
 export type FileErrorCode =
   | 'ENOENT'
   | 'ENOTDIR'
@@ -67,7 +67,7 @@ const ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   EFBIG: 'file too large',
 };
 
-/** Why a file of this machine cannot be read, and a way out. */
+/** Why a local file cannot be read, with a hint for fixing it. */
 type Unreadable = Extract<Opened, { error: string }>;
 
 export class FileError extends Error {
@@ -80,10 +80,13 @@ export class FileError extends Error {
   }
 }
 
-/** Programs of the images, which have no text here: who writes over one finds it executable. */
-const PROGRAM = /^\/usr\/local\/bin\/(?:docker-entrypoint\.sh|gosu|(?:redis|valkey)-\w+)$/;
+/**
+ * Matches executables of the official images, whose contents are not modelled. A file written over one stays
+ * executable.
+ */
+const IMAGE_EXECUTABLE = /^\/usr\/local\/bin\/(?:docker-entrypoint\.sh|gosu|(?:redis|valkey)-\w+)$/;
 
-const LINKS_MAX = 40;
+const MAX_SYMLINKS = 40;
 const FOLDER: Entry = { kind: 'folder', isNew: false };
 
 function parentsOf(path: string): string[] {
@@ -96,7 +99,7 @@ function isInside(path: string, folder: string): boolean {
   return folder === '/' || path === folder || path.startsWith(`${folder}/`);
 }
 
-/** The innermost mount that the path lies in. */
+/** The innermost mount that contains the path. */
 export function mountOf({ mounts }: ContainerFiles, path: string): Mount | undefined {
   let best: Mount | undefined;
   for (const mount of mounts) {
@@ -107,19 +110,24 @@ export function mountOf({ mounts }: ContainerFiles, path: string): Mount | undef
   return best;
 }
 
-/** Links in a folder that lead out of it lead to nothing in a container. */
+/**
+ * Whether `path` is inside `root` after resolving symlinks. A link that leaves a mounted folder is dangling
+ * in the container.
+ */
 export function isWithin(root: string, path: string): boolean {
   try {
-    // Node's own way asks for each folder above.
-    const real = realpathSync.native(root);
-    const found = realpathSync.native(path);
-    return found === real || found.startsWith(real.endsWith(sep) ? real : real + sep);
+    // The native `realpath` is faster: Node's JavaScript version makes a system call for each parent folder.
+    const realRoot = realpathSync.native(root);
+    const realTarget = realpathSync.native(path);
+    return (
+      realTarget === realRoot || realTarget.startsWith(realRoot.endsWith(sep) ? realRoot : realRoot + sep)
+    );
   } catch {
     return false;
   }
 }
 
-/** Where the path lies on this machine, or null. */
+/** The local path of a path inside a mount. Null if there is none. */
 export function hostPath(mount: Mount, path: string): string | null {
   if (mount.source === null) return null;
   if (path === mount.target) return mount.source;
@@ -127,7 +135,7 @@ export function hostPath(mount: Mount, path: string): string | null {
   return isWithin(mount.source, host) ? host : null;
 }
 
-function mounted(mount: Mount, path: string): Entry | null {
+function mountedEntry(mount: Mount, path: string): Entry | null {
   if (mount.content !== null) {
     return path === mount.target
       ? { kind: 'file', text: mount.content, executable: false, origin: null }
@@ -135,58 +143,64 @@ function mounted(mount: Mount, path: string): Entry | null {
   }
   const host = hostPath(mount, path);
   const kind = host === null ? 'missing' : pathKind(host);
-  // Docker makes an empty folder of a source that is not there.
+  // Docker creates an empty folder for a mount source that does not exist.
   if (kind === 'missing') return path === mount.target ? FOLDER : null;
   return kind === 'folder' ? FOLDER : { kind: 'file', text: '', executable: true, origin: host };
 }
 
-function below(files: ContainerFiles, path: string): Entry | null {
+function lowerLayerEntry(files: ContainerFiles, path: string): Entry | null {
   const mount = mountOf(files, path);
-  // A volume that starts empty takes what the image has there.
+  // An empty volume is initialised with the image's files at that path.
   const isVolume = mount !== undefined && mount.source === null && mount.content === null;
-  if (mount !== undefined && !isVolume) return mounted(mount, path);
+  if (mount !== undefined && !isVolume) return mountedEntry(mount, path);
   const entry = files.image.get(path);
   if (entry !== undefined) return entry.kind === 'gone' ? null : entry;
-  const isPoint = files.mounts.some(({ target }) => isInside(target, path));
-  return isPoint || path === '/' ? FOLDER : null;
+  const isMountPath = files.mounts.some(({ target }) => isInside(target, path));
+  return isMountPath || path === '/' ? FOLDER : null;
 }
 
-/** What is at a path whose folders are no links. */
+/** The entry at a path whose parent folders contain no symlinks. */
 function entryAt(files: ContainerFiles, path: string): Entry | null {
-  const own = files.written.get(path);
-  if (own !== undefined) return own.kind === 'gone' ? null : own;
+  const writtenEntry = files.written.get(path);
+  if (writtenEntry !== undefined) return writtenEntry.kind === 'gone' ? null : writtenEntry;
   for (const parent of parentsOf(path)) {
     const entry = files.written.get(parent);
     if (entry?.kind === 'gone' || (entry?.kind === 'folder' && entry.isNew)) return null;
   }
-  return below(files, path);
+  return lowerLayerEntry(files, path);
 }
 
-/** The path with all links followed; the last part too, unless `keepLast`. It need not exist. */
+/**
+ * Resolves all symlinks in a path, except in the last component if `keepLast` is set. The path need not
+ * exist.
+ */
 export function realPath(files: ContainerFiles, path: string, keepLast = false): string {
   let rest = posix
     .normalize(path)
     .split('/')
     .filter((part) => part !== '');
-  let done = '/';
+  let resolved = '/';
   for (let links = 0; rest.length > 0; ) {
-    const next = posix.join(done, rest[0]!);
+    const next = posix.join(resolved, rest[0]!);
     rest = rest.slice(1);
     const entry = rest.length === 0 && keepLast ? null : entryAt(files, next);
-    if (entry?.kind !== 'link') done = next;
-    else if (++links > LINKS_MAX) throw new FileError('ELOOP', path);
-    else rest = [...posix.resolve(done, entry.to).split('/').filter(Boolean), ...rest];
-    if (entry?.kind === 'link') done = '/';
+    if (entry?.kind !== 'link') resolved = next;
+    else if (++links > MAX_SYMLINKS) throw new FileError('ELOOP', path);
+    else rest = [...posix.resolve(resolved, entry.to).split('/').filter(Boolean), ...rest];
+    if (entry?.kind === 'link') resolved = '/';
   }
-  return done;
+  return resolved;
 }
 
-/** What is at a path, links followed unless `keepLast`; null: nothing. The text of a mounted file is not read yet. */
+/**
+ * The entry at a path, or null. Follows a final symlink unless `keepLast` is set. Does not read the text of a
+ * mounted file.
+ */
 export function entryOf(files: ContainerFiles, path: string, keepLast = false): Entry | null {
   return entryAt(files, realPath(files, path, keepLast));
 }
 
-/** A file as the process reads it. */
+/** Reads a file as a process in the container would. */
 export function readFile(files: ContainerFiles, path: string): Extract<Entry, { kind: 'file' }> {
   const entry = entryOf(files, path);
   if (entry === null) throw new FileError('ENOENT', path);
@@ -199,7 +213,7 @@ export function readFile(files: ContainerFiles, path: string): Extract<Entry, { 
   return { ...entry, text: opened.text };
 }
 
-/** The names in a folder, in byte order. */
+/** Lists the names in a folder, in byte order. */
 export function namesIn(files: ContainerFiles, path: string): readonly string[] {
   const folder = realPath(files, path);
   const entry = entryAt(files, folder);
@@ -229,19 +243,19 @@ function checkFolder(files: ContainerFiles, path: string): void {
   if (entry.kind !== 'folder') throw new FileError('ENOTDIR', path);
 }
 
-/** What is written there goes to the kernel. */
-const KERNEL = /^\/(?:dev|proc|sys)\//;
+/** Matches paths of kernel file systems; writes to them are discarded. */
+const KERNEL_PATH = /^\/(?:dev|proc|sys)\//;
 
-/** Throws where no file can be written. */
+/** Throws a {@link FileError} if no file can be written at the path. */
 export function checkWrite(files: ContainerFiles, path: string): void {
   const real = realPath(files, path);
   checkWritable(files, real);
-  if (KERNEL.test(real)) return;
+  if (KERNEL_PATH.test(real)) return;
   if (entryAt(files, real)?.kind === 'folder') throw new FileError('EISDIR', path);
   checkFolder(files, real);
 }
 
-/** Writes a file; `origin` tells which file of this machine it is a copy of. */
+/** Writes a file. `origin` is the local file that it is a copy of, if any. */
 export function writeFile(
   files: ContainerFiles,
   path: string,
@@ -250,13 +264,13 @@ export function writeFile(
 ): void {
   checkWrite(files, path);
   const real = realPath(files, path);
-  if (KERNEL.test(real)) return;
+  if (KERNEL_PATH.test(real)) return;
   const before = entryAt(files, real);
-  const executable = before?.kind === 'file' ? before.executable : PROGRAM.test(real);
+  const executable = before?.kind === 'file' ? before.executable : IMAGE_EXECUTABLE.test(real);
   files.written.set(real, { kind: 'file', text, executable, origin });
 }
 
-/** A copy of a file of this machine, which is read when somebody asks for it. */
+/** Adds a copy of a local file, whose text is read lazily. */
 export function placeFile(files: ContainerFiles, path: string, origin: string): void {
   files.written.set(realPath(files, path), { kind: 'file', text: '', executable: true, origin });
 }
@@ -288,7 +302,10 @@ export function makeLink(files: ContainerFiles, to: string, path: string): void 
   files.written.set(real, { kind: 'link', to });
 }
 
-/** What is mounted can be rewritten, but neither removed nor replaced; inline texts are copied, not mounted. */
+/**
+ * Throws if the path cannot be removed or replaced. A mount point can only be rewritten in place; inline
+ * files are copies, not mounts.
+ */
 export function checkReplaceable(files: ContainerFiles, path: string): void {
   const real = realPath(files, path, true);
   if (files.mounts.some(({ target, content }) => target === real && content === null)) {
@@ -297,7 +314,7 @@ export function checkReplaceable(files: ContainerFiles, path: string): void {
   checkWritable(files, real);
 }
 
-/** Removes a file, a link, or a folder with all that is in it. */
+/** Removes a file, a link, or a folder with its contents. */
 export function remove(files: ContainerFiles, path: string): void {
   const real = realPath(files, path, true);
   if (real === '/') throw new FileError('EBUSY', path);

@@ -1,7 +1,7 @@
-/** How Docker asks a container whether it is well. */
+/** A container's Docker health check. */
 
 export interface HealthCheck {
-  /** What is called in the container. */
+  /** The command that runs in the container. */
   readonly words: readonly string[];
   readonly intervalMs: number;
   readonly timeoutMs: number;
@@ -10,7 +10,9 @@ export interface HealthCheck {
   readonly startIntervalMs: number;
 }
 
-/** What stands in a file; what does not is the image's, or Docker's own. */
+/**
+ * The health check settings written in one file. Missing ones come from the image or from Docker's defaults.
+ */
 export type WrittenCheck = Partial<HealthCheck>;
 
 const DEFAULTS: Omit<HealthCheck, 'words'> = {
@@ -21,17 +23,23 @@ const DEFAULTS: Omit<HealthCheck, 'words'> = {
   startIntervalMs: 5_000,
 };
 
-/** `['CMD', 'redis-cli', 'ping']`, `['CMD-SHELL', 'redis-cli ping || exit 1']`, `['NONE']` → what is called; empty: nothing. */
+/**
+ * Converts `['CMD', 'redis-cli', 'ping']` or `['CMD-SHELL', 'redis-cli ping || exit 1']` to a command. Empty
+ * for `['NONE']`.
+ */
 export function wordsOfTest([kind, ...words]: readonly string[]): readonly string[] {
   if (kind === 'CMD') return words;
   return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', words.join(' ')] : [];
 }
 
-/** Null: nobody asks. A zero counts as not written. */
-export function healthCheckOf(...written: readonly WrittenCheck[]): HealthCheck | null {
-  const given = written.map((check) =>
+/**
+ * Merges settings over Docker's defaults; later ones win, and zero counts as unset. Null if there is no
+ * health check.
+ */
+export function healthCheckOf(...settings: readonly WrittenCheck[]): HealthCheck | null {
+  const nonZero = settings.map((check) =>
     Object.fromEntries(Object.entries(check).filter(([, value]) => value !== 0)),
   );
-  const check = Object.assign({ words: [], ...DEFAULTS }, ...given) as HealthCheck;
+  const check = Object.assign({ words: [], ...DEFAULTS }, ...nonZero) as HealthCheck;
   return check.words.length === 0 ? null : check;
 }

@@ -1,32 +1,34 @@
-/** An image: what its containers start with, before anything is mounted or said on the command line. */
+/** A Docker image: the state that its containers start with, before mounts and command overrides. */
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { WrittenCheck } from './healthCheck.ts';
 
-/** `PATH` in a container whose image says nothing else. */
+/** Docker's default `PATH`, used unless the image sets one. */
 export const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** What the image is made from, as far as it decides how Redis runs in it. */
+/** The family of the base image, which decides how Redis runs in it. */
 export type Flavour =
-  /** redis, valkey/valkey, redis/redis-stack-server: `docker-entrypoint.sh`. */
+  /**
+   * redis, valkey/valkey and redis/redis-stack-server; the first two start through `docker-entrypoint.sh`.
+   */
   | 'official'
   /** bitnami/redis, bitnami/redis-sentinel, bitnami/valkey, bitnami/valkey-sentinel. */
   | 'bitnami'
-  /** Anything else: no Redis is in it unless somebody installs one. */
+  /** Any other image. It contains no Redis unless the build installs it. */
   | 'other';
 
-/** One step of a build that leaves something in the image. */
+/** A build step that changes the image's files. */
 export type BuildStep =
   /**
-   * COPY, ADD: from a path on this machine (or a text) to a path in the image, which is a folder if it ends in `/` or is there as one.
-   * Of a folder, what is in it is copied.
+   * COPY or ADD from a local path or inline text. `to` is a folder if it ends in `/` or already exists as
+   * one. For a source folder, the contents are copied.
    */
   | {
       readonly do: 'copy';
       readonly from: { readonly path: string } | { readonly text: string };
       readonly to: string;
       readonly mode: number | null;
-      /** `--chown`; empty: root. */
+      /** The value of `--chown`; root if omitted. */
       readonly owner?: string;
       readonly at: Position;
     }
@@ -40,26 +42,28 @@ export type BuildStep =
     };
 
 export interface Image {
-  /** As written: `redis:7.2-alpine`, or that of the last FROM. */
+  /**
+   * The image name as written, such as `redis:7.2-alpine`; for a build, the base image of the final stage.
+   */
   readonly name: string;
   readonly flavour: Flavour;
-  /** Null: no server of Redis' family that we know of. */
+  /** The server in the image. Null if the image has no known Redis-compatible server. */
   readonly server: ServerVersion | null;
-  /** `sh` is busybox's in Alpine images, dash in Debian's. */
+  /** Whether the image is Alpine, where `sh` is BusyBox ash; in Debian it is dash. */
   readonly isAlpine: boolean;
   readonly environment: ReadonlyMap<string, string>;
   readonly workingFolder: string;
-  /** Empty: root. */
+  /** The USER of the image; empty for root. */
   readonly user: string;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
-  /** HEALTHCHECK. */
+  /** The settings of the HEALTHCHECK instruction. */
   readonly healthCheck?: WrittenCheck;
-  /** In their order; empty for an image that is only pulled. */
+  /** The build steps in order; empty for an image that is only pulled. */
   readonly steps: readonly BuildStep[];
 }
 
-/** What all RUN steps say, packages that they install among it. */
+/** The joined text of all RUN steps, in which installed packages can be looked up. */
 export function installedIn({ steps }: Image): string {
   return steps.map((step) => (step.do === 'run' ? step.script : '')).join('\n');
 }

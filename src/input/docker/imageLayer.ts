@@ -1,4 +1,4 @@
-/** The files of an image, as far as its flavour and a build say: folders that it has, and what the build copies. */
+/** Builds an image's file layer: the base folders of its flavour, plus the files that its build copies. */
 import { basename, join, posix } from 'node:path';
 import { listFolder, pathKind } from '../../util/parsing/source.ts';
 import { bitnamiFiles } from './bitnami.ts';
@@ -56,11 +56,11 @@ const FOLDERS = [
 ];
 
 const FOLDER: Entry = { kind: 'folder', isNew: false };
-/** Of a folder that a build copies. */
-const FILES_MAX = 2_000;
-const WITHOUT_CONFIGURATION = ['.git', 'node_modules'];
+/** Copying a folder stops once the build has written this many entries. */
+const MAX_FILES = 2_000;
+const SKIPPED_FOLDERS = ['.git', 'node_modules'];
 
-/** The official images have neither /etc/redis nor /usr/local/etc/redis. */
+/** The files of the base image. The official images have neither /etc/redis nor /usr/local/etc/redis. */
 function baseLayer(image: Image): Layer {
   const paths = [
     ...FOLDERS,
@@ -68,81 +68,85 @@ function baseLayer(image: Image): Layer {
     ...(image.flavour === 'official' ? ['/data'] : []),
     ...(image.name.includes('redis-stack') ? ['/opt/redis-stack/etc', '/var/lib/redis-stack'] : []),
   ];
-  const own = image.flavour === 'bitnami' ? bitnamiFiles(image) : [];
+  const bitnami = image.flavour === 'bitnami' ? bitnamiFiles(image) : [];
   const packaged = packagedFiles(installedIn(image), image.server);
-  return new Map([...paths.map((path) => [path, FOLDER] as const), ...own, ...packaged]);
+  return new Map([...paths.map((path) => [path, FOLDER] as const), ...bitnami, ...packaged]);
 }
 
-function copyTree(files: ContainerFiles, from: string, to: string, top = from): void {
-  if (files.written.size > FILES_MAX || !isWithin(top, from)) return;
+function copyTree(files: ContainerFiles, from: string, to: string, root = from): void {
+  if (files.written.size > MAX_FILES || !isWithin(root, from)) return;
   if (pathKind(from) !== 'folder') {
     placeFile(files, to, from);
     return;
   }
   makeFolder(files, to, true);
-  const names = listFolder(from).filter((name) => !WITHOUT_CONFIGURATION.includes(name));
-  for (const name of names) copyTree(files, join(from, name), posix.join(to, name), top);
+  const names = listFolder(from).filter((name) => !SKIPPED_FOLDERS.includes(name));
+  for (const name of names) copyTree(files, join(from, name), posix.join(to, name), root);
 }
 
-/** COPY makes the folders that are missing. */
+/** Applies a COPY step, creating missing folders. */
 export function copyStep(files: ContainerFiles, { from, to }: Extract<BuildStep, { do: 'copy' }>): void {
   const isTree = 'path' in from && pathKind(from.path) === 'folder';
-  const isInto = !isTree && 'path' in from && (to.endsWith('/') || entryOf(files, to)?.kind === 'folder');
-  const target = isInto ? posix.join(to, basename(from.path)) : posix.normalize(to);
+  const isIntoFolder =
+    !isTree && 'path' in from && (to.endsWith('/') || entryOf(files, to)?.kind === 'folder');
+  const target = isIntoFolder ? posix.join(to, basename(from.path)) : posix.normalize(to);
   makeFolder(files, posix.dirname(target), true);
   if ('path' in from) copyTree(files, from.path, target);
   else writeFile(files, target, from.text);
 }
 
-/** What an image has after these steps, as far as they copy. */
+/** The image's layer after applying only the COPY steps among `steps`. */
 export function copiedLayer(image: ReadonlyMap<string, Entry>, steps: readonly BuildStep[]): Layer {
   const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };
   for (const step of steps) {
     try {
       if (step.do === 'copy') copyStep(files, step);
     } catch (error) {
-      // What stands in its way may be removed by a step that is left out here.
+      // Ignore conflicts: a skipped RUN step may have removed the entry that is in the way.
       if (!(error instanceof FileError)) throw error;
     }
   }
   return new Map([...image, ...files.written]);
 }
 
-/** Commands of a build that leave nothing in which a server could be interested; scripts may be executed anyway. */
-const WITHOUT_TRACE =
+/**
+ * Matches build commands that cannot affect a server. `chmod` is one, because copied scripts count as
+ * executable anyway.
+ */
+const IRRELEVANT_COMMAND =
   /^(apt-get|apt|apk|yum|dnf|microdnf|install_packages|chmod|chown|chgrp|rm -rf \/var|set -|true|:|pip|groupadd|useradd|adduser|addgroup|usermod|echo [^>]*$)/;
 
-/** `mkdir -p /a /b` needs no shell. */
+/** The folders that a plain `mkdir -p /a /b` creates, which needs no shell. Null for any other command. */
 function foldersMadeBy(command: string): readonly string[] | null {
   const words = command.split(/\s+/);
   const paths = words.slice(1).filter((word) => !word.startsWith('-'));
   return words[0] === 'mkdir' && paths.every((path) => /^\/[\w./-]*$/.test(path)) ? paths : null;
 }
 
-/** Carries out a RUN if that needs no shell; false: it does. */
-function runStep(files: ContainerFiles, { script }: Extract<BuildStep, { do: 'run' }>): boolean {
+/** Applies a RUN step without a shell. Returns false if the step needs one. */
+function tryRunStep(files: ContainerFiles, { script }: Extract<BuildStep, { do: 'run' }>): boolean {
   const commands = script
     .replace(/\\\r?\n/g, ' ')
     .split(/&&|;|\n/)
     .map((command) => command.trim())
-    .filter((command) => command !== '' && !command.startsWith('#') && !WITHOUT_TRACE.test(command));
-  const made = commands.map(foldersMadeBy);
-  if (made.includes(null)) return false;
-  for (const path of made.flatMap((paths) => paths ?? [])) makeFolder(files, path, true);
+    .filter((command) => command !== '' && !command.startsWith('#') && !IRRELEVANT_COMMAND.test(command));
+  const folders = commands.map(foldersMadeBy);
+  if (folders.includes(null)) return false;
+  for (const path of folders.flatMap((paths) => paths ?? [])) makeFolder(files, path, true);
   return true;
 }
 
-/** What an image has, and the steps of its build that are left for a shell, with all that follow them. */
+/** Builds an image up to the first step that needs a shell. Returns the layer and the remaining steps. */
 export function buildImage(image: Image): { readonly layer: Layer; readonly left: readonly BuildStep[] } {
   const files: ContainerFiles = { image: baseLayer(image), mounts: [], written: new Map(), read: new Set() };
   if (image.workingFolder.startsWith('/')) makeFolder(files, image.workingFolder, true);
-  const asksShell = image.steps.findIndex((step) => {
-    if (step.do === 'run') return !runStep(files, step);
+  const firstShellStep = image.steps.findIndex((step) => {
+    if (step.do === 'run') return !tryRunStep(files, step);
     copyStep(files, step);
     return false;
   });
   return {
     layer: new Map([...files.image, ...files.written]),
-    left: asksShell === -1 ? [] : image.steps.slice(asksShell),
+    left: firstShellStep === -1 ? [] : image.steps.slice(firstShellStep),
   };
 }

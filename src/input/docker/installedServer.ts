@@ -1,10 +1,12 @@
-/** The server that an image gets by its build: from the source of a release, or as a package of its distribution. */
+/**
+ * Detects the server version that a Dockerfile installs, from a release archive or a distribution package.
+ */
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 
-const RELEASE = /\b(redis|valkey)-?(\d+(?:\.\d+)+)(?:\.tar|\.tgz|\.zip)/;
+const RELEASE_ARCHIVE = /\b(redis|valkey)-?(\d+(?:\.\d+)+)(?:\.tar|\.tgz|\.zip)/;
 
-/** What distributions ship, by the names and tags of their images. */
-const PACKAGED: readonly (readonly [RegExp, readonly number[]])[] = [
+/** The Redis version that each distribution ships, by image name and tag. */
+const DISTRIBUTION_VERSIONS: readonly (readonly [RegExp, readonly number[]])[] = [
   [/^ubuntu:(?:18\.04|bionic)/, [4, 0, 9]],
   [/^ubuntu:(?:20\.04|focal)/, [5, 0, 7]],
   [/^ubuntu:(?:22\.04|jammy)/, [6, 0, 16]],
@@ -23,24 +25,24 @@ const PACKAGED: readonly (readonly [RegExp, readonly number[]])[] = [
   [/\balpine:?3\.(?:19|2[01])\b/, [7, 2]],
 ];
 
-/** Others than the distribution's packages. */
-const OTHER_SOURCE = /packages\.redis\.io|\bremi\b|backports/;
+/** Matches package repositories other than the distribution's default ones. */
+const OTHER_REPOSITORY = /packages\.redis\.io|\bremi\b|backports/;
 
-/** Whether commands of a build install one of these packages with one of these managers, both said as patterns. */
+/** Whether the build commands install a package. `manager` and `name` are regular expression sources. */
 export function installs(commands: string, manager: string, name: string): boolean {
   const pattern = `\\b(?:${manager})\\s[^;&|\\n]*\\b(?:install|add)\\s(?:[^;&|\\n]*\\s)?(?:${name})(?![\\w-])`;
   return new RegExp(pattern).test(commands.replace(/\\\r?\n/g, ' '));
 }
 
-/** `base`: the image that it is built on; null: nothing tells. */
+/** The server that a Dockerfile installs on the image `base`. Null if it cannot be determined. */
 export function installedServer(dockerfile: string, base: string): ServerVersion | null {
-  const [, product, version] = RELEASE.exec(dockerfile) ?? [];
+  const [, product, version] = RELEASE_ARCHIVE.exec(dockerfile) ?? [];
   if (version !== undefined) {
     return { product: product as ServerVersion['product'], version: version.split('.').map(Number) };
   }
-  const packaged = PACKAGED.find(([tag]) => tag.test(base));
+  const packaged = DISTRIBUTION_VERSIONS.find(([tag]) => tag.test(base));
   const isInstalled = installs(dockerfile, '[\\w-]+', 'redis|redis-server|redis-sentinel');
-  return packaged !== undefined && isInstalled && !OTHER_SOURCE.test(dockerfile)
+  return packaged !== undefined && isInstalled && !OTHER_REPOSITORY.test(dockerfile)
     ? { product: 'redis', version: packaged[1] }
     : null;
 }

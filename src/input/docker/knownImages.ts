@@ -1,10 +1,10 @@
-/** Images that are pulled, by their names: what is in them, as far as it decides how Redis runs there. */
+/** Known registry images by name, with the properties that decide how Redis runs in them. */
 
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { bitnamiImage } from './bitnami.ts';
 import type { Flavour, Image } from './image.ts';
 
-interface Known {
+interface ImageDefaults {
   readonly flavour: Flavour;
   readonly product: ServerVersion['product'] | null;
   readonly workingFolder: string;
@@ -13,14 +13,18 @@ interface Known {
   readonly command: readonly string[];
 }
 
-function official(product: ServerVersion['product'], command = `${product}-server`): Known {
+function officialDefaults(product: ServerVersion['product'], command = `${product}-server`): ImageDefaults {
   const entrypoint = ['docker-entrypoint.sh'];
   return { flavour: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
 }
 
-/** It has a command, but no entry point of its own. */
-const STACK: Known = { ...official('redis'), entrypoint: [], command: ['redis-stack-server'] };
-const OTHER: Known = {
+/** Redis Stack has a default command but no entry point. */
+const REDIS_STACK: ImageDefaults = {
+  ...officialDefaults('redis'),
+  entrypoint: [],
+  command: ['redis-stack-server'],
+};
+const OTHER: ImageDefaults = {
   flavour: 'other',
   product: null,
   workingFolder: '/',
@@ -29,38 +33,38 @@ const OTHER: Known = {
   command: [],
 };
 
-/** By the end of the name: registries and mirrors stand before it. The first that fits counts. */
-const IMAGES: readonly (readonly [RegExp, Known])[] = [
-  [/(^|\/)redis\/redis-stack(-server)?$/, STACK],
-  [/(^|\/)(valkey\/)?valkey$/, official('valkey')],
-  [/^(.*\/library\/|library\/|(arm\w+|amd64|i386)\/)?redis$/, official('redis')],
-  // A registry of one's own has copies of official images.
-  [/^[\w-]+[.:][\w.:-]*\/(.*\/)?redis$/, official('redis')],
+/** Patterns match the end of the name, since a registry or mirror may precede it. The first match wins. */
+const IMAGES: readonly (readonly [RegExp, ImageDefaults])[] = [
+  [/(^|\/)redis\/redis-stack(-server)?$/, REDIS_STACK],
+  [/(^|\/)(valkey\/)?valkey$/, officialDefaults('valkey')],
+  [/^(.*\/library\/|library\/|(arm\w+|amd64|i386)\/)?redis$/, officialDefaults('redis')],
+  // A `redis` image in a private registry is assumed to be a copy of the official one.
+  [/^[\w-]+[.:][\w.:-]*\/(.*\/)?redis$/, officialDefaults('redis')],
 ];
 
-/** `registry:5000/redis:7.2.5-alpine@sha256:...` → its name and tag. */
-function split(image: string): { readonly name: string; readonly tag: string } {
+/** Splits a reference such as `registry:5000/redis:7.2.5-alpine@sha256:...` into name and tag. */
+function splitReference(image: string): { readonly name: string; readonly tag: string } {
   const [whole = ''] = image.split('@');
   const [, name = '', tag = ''] = /^(.*?)(?::([^:/]*))?$/.exec(whole) ?? [];
   return { name: name.replace(/^(docker\.io|index\.docker\.io|registry-1\.docker\.io)\//, ''), tag };
 }
 
-function versionIn(tag: string): readonly number[] {
+function parseTagVersion(tag: string): readonly number[] {
   const [digits] = /^v?\d+(\.\d+)*/.exec(tag) ?? [];
   return digits?.replace('v', '').split('.').map(Number) ?? [];
 }
 
 export function imageNamed(image: string): Image {
-  return bitnamiImage(image) ?? otherImage(image);
+  return bitnamiImage(image) ?? nonBitnamiImage(image);
 }
 
-function otherImage(image: string): Image {
-  const { name, tag } = split(image);
-  const { product, ...known } = IMAGES.find(([pattern]) => pattern.test(name))?.[1] ?? OTHER;
+function nonBitnamiImage(image: string): Image {
+  const { name, tag } = splitReference(image);
+  const { product, ...defaults } = IMAGES.find(([pattern]) => pattern.test(name))?.[1] ?? OTHER;
   return {
     name: image,
-    ...known,
-    server: product === null ? null : { product, version: versionIn(tag) },
+    ...defaults,
+    server: product === null ? null : { product, version: parseTagVersion(tag) },
     isAlpine: tag.includes('alpine') || name === 'alpine',
     environment: new Map(),
     steps: [],

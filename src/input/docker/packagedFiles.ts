@@ -1,6 +1,6 @@
 /**
- * The configuration files that packages of distributions bring: of each its settings, and the comments that people make
- * settings of with sed.
+ * The configuration files that distribution packages install, reduced to their settings and the commented-out
+ * lines that users enable with sed.
  */
 import { posix } from 'node:path';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
@@ -8,11 +8,14 @@ import { isFrom } from '../../domain/deployment/versions.ts';
 import type { Entry } from './files.ts';
 import { installs } from './installedServer.ts';
 
-/** The versions of Redis that have a line: from one on, and before another; empty: all. */
+/**
+ * A line and the Redis versions that have it: from `from` up to but excluding `before`. An empty bound is
+ * open.
+ */
 type Line = readonly [from: string, before: string, text: string];
 
-/** As Redis' own redis.conf has them. */
-const REDIS: readonly Line[] = [
+/** Lines of the upstream redis.conf. */
+const REDIS_LINES: readonly Line[] = [
   ['', '6.2', 'bind 127.0.0.1'],
   ['6.2', '', 'bind 127.0.0.1 -::1'],
   ['', '', 'protected-mode yes'],
@@ -35,8 +38,8 @@ const REDIS: readonly Line[] = [
   ['', '', 'appendonly no'],
 ];
 
-/** As Redis' own sentinel.conf has them. */
-const SENTINEL: readonly Line[] = [
+/** Lines of the upstream sentinel.conf. */
+const SENTINEL_LINES: readonly Line[] = [
   ['', '7.0', '# bind 127.0.0.1 192.168.1.1'],
   ['', '7.0', '# protected-mode no'],
   ['7.0', '', 'protected-mode no'],
@@ -56,25 +59,25 @@ const SENTINEL: readonly Line[] = [
   ['6.2', '', 'SENTINEL announce-hostnames no'],
 ];
 
-/** Debian's listens on ::1, too. */
-const DEBIAN_REDIS = REDIS.map(
+/** Debian's redis.conf also binds ::1. */
+const DEBIAN_REDIS_LINES = REDIS_LINES.map(
   ([from, before, text]): Line => [from, before, text.replace(/^bind 127.0.0.1$/, '$& ::1')],
 );
 
 interface PackagedFile {
-  /** Patterns. */
+  /** `manager` and `package` are regular expression sources. */
   readonly manager: string;
   readonly package: string;
   readonly path: string;
-  /** Where it lies from Redis 6.0.9 on, with a link at the old place. */
+  /** The file's path from Redis 6.0.9 on; the old path is then a symlink. */
   readonly movedTo?: string;
   readonly lines: readonly Line[];
-  /** What the distribution sets otherwise. */
-  readonly own: Readonly<Record<string, string>>;
+  /** Directives that the distribution overrides. */
+  readonly overrides: Readonly<Record<string, string>>;
 }
 
-const DATA = '/var/lib/redis';
-const LOGS = '/var/log/redis';
+const DATA_FOLDER = '/var/lib/redis';
+const LOG_FOLDER = '/var/log/redis';
 const APT = 'apt|apt-get|aptitude';
 const YUM = 'yum|dnf|microdnf';
 
@@ -83,79 +86,82 @@ const FILES: readonly PackagedFile[] = [
     manager: APT,
     package: 'redis|redis-server',
     path: '/etc/redis/redis.conf',
-    lines: DEBIAN_REDIS,
-    own: { daemonize: 'yes', logfile: `${LOGS}/redis-server.log`, dir: DATA },
+    lines: DEBIAN_REDIS_LINES,
+    overrides: { daemonize: 'yes', logfile: `${LOG_FOLDER}/redis-server.log`, dir: DATA_FOLDER },
   },
   {
     manager: APT,
     package: 'redis-sentinel',
     path: '/etc/redis/sentinel.conf',
-    lines: SENTINEL,
-    own: { daemonize: 'yes', logfile: `${LOGS}/redis-sentinel.log`, dir: DATA },
+    lines: SENTINEL_LINES,
+    overrides: { daemonize: 'yes', logfile: `${LOG_FOLDER}/redis-sentinel.log`, dir: DATA_FOLDER },
   },
   {
     manager: 'apk',
     package: 'redis',
     path: '/etc/redis.conf',
-    lines: REDIS,
-    own: { logfile: `${LOGS}/redis.log`, dir: DATA },
+    lines: REDIS_LINES,
+    overrides: { logfile: `${LOG_FOLDER}/redis.log`, dir: DATA_FOLDER },
   },
   {
     manager: 'apk',
     package: 'redis',
     path: '/etc/sentinel.conf',
-    lines: SENTINEL,
-    own: { logfile: `${LOGS}/sentinel.log` },
+    lines: SENTINEL_LINES,
+    overrides: { logfile: `${LOG_FOLDER}/sentinel.log` },
   },
   {
     manager: YUM,
     package: 'redis',
     path: '/etc/redis.conf',
     movedTo: '/etc/redis/redis.conf',
-    lines: REDIS,
-    own: { logfile: `${LOGS}/redis.log`, dir: DATA },
+    lines: REDIS_LINES,
+    overrides: { logfile: `${LOG_FOLDER}/redis.log`, dir: DATA_FOLDER },
   },
   {
     manager: YUM,
     package: 'redis',
     path: '/etc/redis-sentinel.conf',
     movedTo: '/etc/redis/sentinel.conf',
-    lines: SENTINEL,
-    own: { logfile: `${LOGS}/sentinel.log` },
+    lines: SENTINEL_LINES,
+    overrides: { logfile: `${LOG_FOLDER}/sentinel.log` },
   },
 ];
 
 function textOf(
-  { lines, own }: Pick<PackagedFile, 'lines' | 'own'>,
+  { lines, overrides }: Pick<PackagedFile, 'lines' | 'overrides'>,
   server: ServerVersion | undefined,
 ): string {
-  const there = lines
+  const present = lines
     .filter(([from, before]) => isFrom(server, from || '0') && (before === '' || !isFrom(server, before)))
     .map(([, , text]) => {
       const [name = ''] = text.split(' ');
-      return name in own ? `${name} ${own[name]}` : text;
+      return name in overrides ? `${name} ${overrides[name]}` : text;
     });
-  const added = Object.entries(own).map(([name, value]) => `${name} ${value}`);
-  return `${[...new Set([...there, ...added])].join('\n')}\n`;
+  const added = Object.entries(overrides).map(([name, value]) => `${name} ${value}`);
+  return `${[...new Set([...present, ...added])].join('\n')}\n`;
 }
 
-/** Redis' own redis.conf or sentinel.conf, as a release of this version has it. */
+/** The upstream redis.conf or sentinel.conf of a release. */
 export function releasedFile(
   name: 'redis.conf' | 'sentinel.conf',
   server: ServerVersion | undefined,
 ): string {
-  return textOf({ lines: name === 'redis.conf' ? REDIS : SENTINEL, own: {} }, server);
+  return textOf({ lines: name === 'redis.conf' ? REDIS_LINES : SENTINEL_LINES, overrides: {} }, server);
 }
 
 const FOLDER: Entry = { kind: 'folder', isNew: false };
 
-/** `installed`: what all RUN steps of an image say. */
+/**
+ * The files and folders that the installed packages add. `installed` is the text of all RUN steps of the
+ * image.
+ */
 export function packagedFiles(
   installed: string,
   server: ServerVersion | null,
 ): readonly (readonly [path: string, entry: Entry])[] {
-  const brought = FILES.filter((file) => installs(installed, file.manager, file.package));
-  const files = brought.flatMap((file): (readonly [string, Entry])[] => {
+  const installedFiles = FILES.filter((file) => installs(installed, file.manager, file.package));
+  const files = installedFiles.flatMap((file): (readonly [string, Entry])[] => {
     const text: Entry = {
       kind: 'file',
       text: textOf(file, server ?? undefined),
@@ -171,7 +177,9 @@ export function packagedFiles(
   });
   const folders = files.map(([path]) => posix.dirname(path));
   return [
-    ...(files.length === 0 ? [] : [DATA, LOGS, ...folders]).map((path) => [path, FOLDER] as const),
+    ...(files.length === 0 ? [] : [DATA_FOLDER, LOG_FOLDER, ...folders]).map(
+      (path) => [path, FOLDER] as const,
+    ),
     ...files,
   ];
 }

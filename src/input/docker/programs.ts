@@ -1,4 +1,7 @@
-/** Programs that stand before a server in a container: each knows which one it calls next. */
+/**
+ * Emulates the programs that can precede a server in a container's command (entry points, shells, wrappers).
+ * Each resolves to the next command.
+ */
 import { posix } from 'node:path';
 import { bitnami } from './bitnami.ts';
 import type { Call, Container, Failure } from './container.ts';
@@ -6,7 +9,7 @@ import { entryOf, FileError, readFile } from './files.ts';
 import { PATH } from './image.ts';
 import { scriptOfSupervisor } from './supervisor.ts';
 
-/** What comes of a call. */
+/** The result of resolving an invocation: start a server, run a script, fail, or invoke another program. */
 export type Step =
   | { readonly do: 'serve'; readonly call: Call }
   | {
@@ -28,29 +31,32 @@ export function baseName(path: string): string {
   return posix.basename(path);
 }
 
-function next(call: Call, words: readonly string[]): Step {
+function invoke(call: Call, words: readonly string[]): Step {
   return { do: 'call', call: { ...call, words } };
 }
 
-type Failed = Extract<Step, { do: 'fail' }>;
+type FailedStep = Extract<Step, { do: 'fail' }>;
 
-function ended(status: number, message: string): Failed {
+function exitStep(status: number, message: string): FailedStep {
   return { do: 'fail', failure: { why: 'ended', status, message } };
 }
 
-function unknown(program: string): Failed {
+function otherProgramStep(program: string): FailedStep {
   return { do: 'fail', failure: { why: 'other-program', program } };
 }
 
-/** A program that runs the words after its own options; `values` are options that are followed by a value. */
-function wrapper(values: readonly string[], skipped = 0): Program {
+/**
+ * A wrapper program that runs the command after its own options. `valueOptions` take a value; `skipped`
+ * counts the wrapper's positional arguments.
+ */
+function wrapper(valueOptions: readonly string[], skipped = 0): Program {
   return (call) => {
-    let at = 1;
-    while (call.words[at]?.startsWith('-') === true && call.words[at] !== '--') {
-      at += values.includes(call.words[at]!) ? 2 : 1;
+    let index = 1;
+    while (call.words[index]?.startsWith('-') === true && call.words[index] !== '--') {
+      index += valueOptions.includes(call.words[index]!) ? 2 : 1;
     }
-    if (call.words[at] === '--') at++;
-    return next(call, call.words.slice(at + skipped));
+    if (call.words[index] === '--') index++;
+    return invoke(call, call.words.slice(index + skipped));
   };
 }
 
@@ -58,56 +64,61 @@ function wrapper(values: readonly string[], skipped = 0): Program {
 const env: Program = (call) => {
   const rest = call.words
     .slice(1)
-    .filter((word, at, all) => !(word.startsWith('-') && all.slice(0, at).every((w) => w.startsWith('-'))));
+    .filter(
+      (word, index, all) => !(word.startsWith('-') && all.slice(0, index).every((w) => w.startsWith('-'))),
+    );
   const environment = new Map(call.environment);
-  let at = 0;
-  for (; /^[A-Za-z_]\w*=/.test(rest[at] ?? ''); at++) {
-    const [name, ...value] = rest[at]!.split('=');
+  let index = 0;
+  for (; /^[A-Za-z_]\w*=/.test(rest[index] ?? ''); index++) {
+    const [name, ...value] = rest[index]!.split('=');
     environment.set(name!, value.join('='));
   }
-  return next({ ...call, environment }, rest.slice(at));
+  return invoke({ ...call, environment }, rest.slice(index));
 };
 
-/** The entry point of the official images: an option or a configuration file alone is for the server, which has the old name in all. */
+/**
+ * The official images' entry point. It prepends `redis-server` if the first argument is an option or a .conf
+ * file; Valkey images have that name too.
+ */
 const officialEntryPoint: Program = (call) => {
   const words = call.words.slice(1);
   const first = words[0] ?? '';
-  const whole = first.startsWith('-') || first.endsWith('.conf') ? ['redis-server', ...words] : words;
+  const command = first.startsWith('-') || first.endsWith('.conf') ? ['redis-server', ...words] : words;
   const extra = call.environment.get('VALKEY_EXTRA_FLAGS')?.split(/\s+/).filter(Boolean) ?? [];
-  if (!baseName(whole[0] ?? '').endsWith('-server')) return next(call, whole);
-  const own = call.isRoot ? { ...call, isRoot: false, owned: call.folder } : call;
-  return next(own, [...whole, ...extra]);
+  if (!baseName(command[0] ?? '').endsWith('-server')) return invoke(call, command);
+  const serverCall = call.isRoot ? { ...call, isRoot: false, owned: call.folder } : call;
+  return invoke(serverCall, [...command, ...extra]);
 };
 
-/** Redis Stack without its modules. */
+/** Runs Redis Stack as a plain server without its modules. */
 const stackServer: Program = (call, container) => {
-  const own = call.words.slice(1);
+  const args = call.words.slice(1);
   const file = entryOf(container.files, '/redis-stack.conf') === null ? [] : ['/redis-stack.conf'];
   const extra = call.environment.get('REDIS_ARGS')?.split(/\s+/).filter(Boolean) ?? [];
-  const words = own.length > 0 ? own : [...file, ...extra];
-  return next(call, ['redis-server', ...words, '--protected-mode', 'no']);
+  const words = args.length > 0 ? args : [...file, ...extra];
+  return invoke(call, ['redis-server', ...words, '--protected-mode', 'no']);
 };
 
 const serve: Program = (call) => ({ do: 'serve', call });
 
-/** Whether a shell reads its script from its input: `bash -s args`, or without a file. */
+/** Whether a shell reads its script from standard input: with `-s`, or without a file argument. */
 export function readsInput(args: readonly string[]): boolean {
   const options = args.slice(0, args.findIndex((word) => !/^[-+]./.test(word)) >>> 0);
   const letters = options.filter((word) => /^-[a-z]+$/.test(word)).join('');
   return !letters.includes('c') && (letters.includes('s') || options.length === args.length);
 }
 
-/** `sh -c text name args`, `sh file args`, or a text that is piped into it. */
+/** Runs `sh -c text name args`, `sh file args`, or a script from standard input. */
 const shell: Program = (call, container) => {
   const [name, ...rest] = call.words as [string, ...string[]];
-  const flag = rest.findIndex((word) => !word.startsWith('-') && !word.startsWith('+'));
-  const options = flag === -1 ? rest : rest.slice(0, flag);
-  const [first, ...args] = flag === -1 ? [] : rest.slice(flag);
-  const set = options.filter((word) => /^-[euxf]+$/.test(word)).map((word) => `set ${word}\n`);
+  const firstOperand = rest.findIndex((word) => !word.startsWith('-') && !word.startsWith('+'));
+  const options = firstOperand === -1 ? rest : rest.slice(0, firstOperand);
+  const [first, ...args] = firstOperand === -1 ? [] : rest.slice(firstOperand);
+  const setCommands = options.filter((word) => /^-[euxf]+$/.test(word)).map((word) => `set ${word}\n`);
   const shellName = baseName(name);
   if (options.some((word) => /^-[a-z]*c$/.test(word))) {
     const flags = options.flatMap((word) => (/^-[euxf]+c$/.test(word) ? [`set ${word.slice(0, -1)}\n`] : []));
-    const text = [...flags, ...set, first ?? ''].join('');
+    const text = [...flags, ...setCommands, first ?? ''].join('');
     return {
       do: 'script',
       shell: shellName,
@@ -117,7 +128,7 @@ const shell: Program = (call, container) => {
     };
   }
   if (readsInput(rest)) {
-    const text = set.join('') + call.input;
+    const text = setCommands.join('') + call.input;
     return {
       do: 'script',
       shell: shellName,
@@ -127,23 +138,23 @@ const shell: Program = (call, container) => {
     };
   }
   const file = first ?? '';
-  const own = posix.resolve(call.folder, file);
-  // Only bash looks along PATH for what is not in its folder.
-  const isOwn = shellName !== 'bash' || entryOf(container.files, own) !== null;
-  const path = isOwn ? own : (fileOf(container, file, call) ?? own);
+  const localPath = posix.resolve(call.folder, file);
+  // Only bash searches PATH for a script that is not in the working folder.
+  const isLocal = shellName !== 'bash' || entryOf(container.files, localPath) !== null;
+  const path = isLocal ? localPath : (fileOf(container, file, call) ?? localPath);
   try {
     const { text } = readFile(container.files, path);
     return {
       do: 'script',
       shell: shellName,
-      text: set.join('') + text,
+      text: setCommands.join('') + text,
       name: file,
       call: { ...call, words: args },
     };
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const why = error.code === 'EISDIR' ? 'Is a directory' : 'No such file or directory';
-    return ended(error.code === 'EISDIR' ? 126 : 2, `${shellName}: can't open '${file}': ${why}`);
+    return exitStep(error.code === 'EISDIR' ? 126 : 2, `${shellName}: can't open '${file}': ${why}`);
   }
 };
 
@@ -151,11 +162,11 @@ const USER_SWITCH = wrapper([], 1);
 
 /** `su redis -c "redis-server ..."`, `su -s /bin/sh -c ... redis` */
 const su: Program = (call) => {
-  const at = call.words.indexOf('-c');
-  return next(call, ['sh', '-c', call.words[at + 1] ?? '']);
+  const index = call.words.indexOf('-c');
+  return invoke(call, ['sh', '-c', call.words[index + 1] ?? '']);
 };
 
-/** What stands in for the scripts of bitnami's images. */
+/** The placeholder program for the scripts of Bitnami's images. */
 const bitnamiScript: Program = (call, container) => {
   const result = bitnami(call, container);
   return 'why' in result ? { do: 'fail', failure: result } : { do: 'call', call: result };
@@ -163,7 +174,7 @@ const bitnamiScript: Program = (call, container) => {
 
 const supervisor: Program = (call, container) => {
   const text = scriptOfSupervisor(call, container);
-  if (text === null) return ended(2, 'Error: could not find config file');
+  if (text === null) return exitStep(2, 'Error: could not find config file');
   return { do: 'script', shell: 'sh', text, name: 'supervisord', call: { ...call, words: [] } };
 };
 
@@ -197,25 +208,28 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['catatonit', wrapper([])],
 ]);
 
-/** Those that have an effect in a script too. */
+/** The emulated programs that scripts can call too. `exec` and `time` are left to the shell. */
 export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()].filter(
   (name) => name !== 'exec' && name !== 'time',
 );
 
-/** The file that a name stands for where it is called, if the container has one that we can read. */
+/**
+ * Resolves a program name to a file in the container, using the working folder or PATH. Null if there is
+ * none.
+ */
 export function fileOf(
   { files }: Container,
   name: string,
   { environment, folder }: Pick<Call, 'environment' | 'folder'>,
 ): string | null {
-  const places = name.includes('/')
+  const candidates = name.includes('/')
     ? [posix.resolve(folder, name)]
-    : (environment.get('PATH') ?? PATH).split(':').map((place) => posix.join(place, name));
-  return places.find((path) => entryOf(files, path)?.kind === 'file') ?? null;
+    : (environment.get('PATH') ?? PATH).split(':').map((directory) => posix.join(directory, name));
+  return candidates.find((path) => entryOf(files, path)?.kind === 'file') ?? null;
 }
 
-/** Null: the file is no text, so it is a program that was built. */
-function scriptAt({ files }: Container, path: string): ReturnType<typeof readFile> | null {
+/** Reads a script. Null if the file is not text, which means that it is a compiled program. */
+function readScript({ files }: Container, path: string): ReturnType<typeof readFile> | null {
   try {
     return readFile(files, path);
   } catch (error) {
@@ -224,58 +238,63 @@ function scriptAt({ files }: Container, path: string): ReturnType<typeof readFil
   }
 }
 
-/** A script of the container, run by the shell that its first line names; a shell that calls it needs no such line. */
+/**
+ * Runs a script file with the shell that its shebang names. No shebang is needed if a shell calls the script.
+ */
 function scriptStep(container: Container, call: Call, path: string, isCalledByShell: boolean): Step {
   const [name, ...args] = call.words as [string, ...string[]];
-  const script = scriptAt(container, path);
-  if (script === null) return unknown(name);
+  const script = readScript(container, path);
+  if (script === null) return otherProgramStep(name);
   const { text, executable } = script;
-  if (!executable) return ended(126, `exec: "${name}": permission denied`);
+  if (!executable) return exitStep(126, `exec: "${name}": permission denied`);
   const interpreter = /^#!\s*(?:\/usr\/bin\/env\s+(?:-S\s+)?)?(\S+)(?:[ \t]+(\S+))?/.exec(text);
-  if (interpreter === null && !isCalledByShell) return ended(255, `exec ${name}: exec format error`);
+  if (interpreter === null && !isCalledByShell) return exitStep(255, `exec ${name}: exec format error`);
   const shellName = baseName(interpreter?.[1] ?? 'sh');
-  if (!SHELLS.includes(shellName)) return unknown(shellName);
+  if (!SHELLS.includes(shellName)) return otherProgramStep(shellName);
   if (text.startsWith('#!') && /^#!.*\r\n/.test(text))
-    return ended(255, `exec ${name}: no such file or directory (its lines end in \\r\\n)`);
+    return exitStep(255, `exec ${name}: no such file or directory (its lines end in \\r\\n)`);
   const option = interpreter?.[2]?.startsWith('-') ? `set ${interpreter[2]}\n` : '';
   return { do: 'script', shell: shellName, text: option + text, name, call: { ...call, words: args } };
 }
 
-/** A script that only hands over to another program needs no shell. */
-function handedOver(step: Step): Step {
+/** Shortcuts a script that only does `exec program "$@"`, so that it needs no shell. */
+function shortcutExec(step: Step): Step {
   if (step.do !== 'script') return step;
   const words = /^#!.*\n\s*exec ([\w./-]+(?: [\w./-]+)*) "\$@"\s*$/.exec(step.text)?.[1]?.split(' ');
-  return words === undefined ? step : next(step.call, [...words, ...step.call.words]);
+  return words === undefined ? step : invoke(step.call, [...words, ...step.call.words]);
 }
 
-const CALLS_MAX = 32;
+const MAX_CALLS = 32;
 
-/** Follows a call to a server, a script, or an end; `isInShell`: a script makes it, and not Docker. */
+/**
+ * Follows an invocation until it reaches a server, a script or a failure. `isInShell` is true if a script
+ * makes the call rather than Docker.
+ */
 export function follow(container: Container, first: Call, isInShell = false): Exclude<Step, { do: 'call' }> {
   let call = first;
   let isCalledByShell = isInShell;
-  for (let i = 0; i < CALLS_MAX; i++) {
+  for (let i = 0; i < MAX_CALLS; i++) {
     const [name] = call.words;
-    if (name === undefined) return ended(0, '');
+    if (name === undefined) return exitStep(0, '');
     const file = fileOf(container, name, call);
     const program = PROGRAMS.get(baseName(name));
     const step: Step =
       file !== null
         ? scriptStep(container, call, file, isCalledByShell)
-        : (program?.(call, container) ?? unknown(name));
+        : (program?.(call, container) ?? otherProgramStep(name));
     if (
       step.do === 'script' &&
       container.isAlpine &&
       step.shell === 'bash' &&
       !/\bbash\b/.test(container.installed)
     ) {
-      return ended(127, `exec ${name}: no such file or directory: Alpine images have no bash`);
+      return exitStep(127, `exec ${name}: no such file or directory: Alpine images have no bash`);
     }
-    const then = handedOver(step);
-    if (then.do !== 'call') return then;
-    // Entry points of images are scripts, too.
+    const nextStep = shortcutExec(step);
+    if (nextStep.do !== 'call') return nextStep;
+    // Image entry points are shell scripts too.
     isCalledByShell = file !== null || name.endsWith('.sh');
-    call = then.call;
+    call = nextStep.call;
   }
   return { do: 'fail', failure: { why: 'endless' } };
 }

@@ -1,4 +1,4 @@
-/** Starts the containers whose command leads to a script in a thread of their own, with a limit. */
+/** Runs the start scripts of containers in a worker thread, with limits on CPU time and memory. */
 
 import { existsSync } from 'node:fs';
 import { distFile } from '../../util/distFile.ts';
@@ -6,15 +6,21 @@ import { textsInForce } from '../../util/parsing/source.ts';
 import { type Container, failed, type Start } from './container.ts';
 import type { Answer, Work } from './shell/thread.ts';
 
-/** Of a processor's time, for all scripts of a deployment together: on a busy machine they may take longer. */
-const SCRIPTS_MS = 4_000;
-const LOOK_MS = 500;
-/** A thread that does nothing for so many looks, and says so, waits for good; one that is silent has no processor to work on. */
-const IDLE_LOOKS = 4;
-/** For so many: it has ended, as it had no memory left. */
-const SILENT_LOOKS = 30;
-const IDLE_MS = 5;
-const MEMORY_MB = 256;
+/**
+ * The CPU time limit for all scripts of a deployment together. Wall-clock time can be longer on a busy
+ * machine.
+ */
+const MAX_CPU_MS = 4_000;
+const POLL_INTERVAL_MS = 500;
+/**
+ * A worker that is idle for this many polls but answers pings is blocked permanently. One that does not
+ * answer may only be starved of CPU.
+ */
+const MAX_IDLE_POLLS = 4;
+/** A worker that is idle and answers no ping for this many polls has died from lack of memory. */
+const MAX_SILENT_POLLS = 30;
+const IDLE_THRESHOLD_MS = 5;
+const MAX_MEMORY_MB = 256;
 
 function threadFile(): URL {
   const file = distFile('shell.js');
@@ -22,54 +28,60 @@ function threadFile(): URL {
   return file;
 }
 
-/** How much the thread has worked: this one only waits for it. */
-class Spent {
-  readonly #from = process.cpuUsage();
-  #last = 0;
-  #idle = 0;
-  #silent = 0;
-  #echoes = 0;
+/**
+ * Decides when to give up on the worker. The process's CPU time counts as the worker's, because the main
+ * thread only waits.
+ */
+class Watchdog {
+  readonly #startUsage = process.cpuUsage();
+  #lastCpuMs = 0;
+  #idlePolls = 0;
+  #silentPolls = 0;
+  #pingReplies = 0;
 
-  isEnough(echoes: number): boolean {
-    const { user, system } = process.cpuUsage(this.#from);
-    const spentMs = (user + system) / 1000;
-    const isIdle = spentMs - this.#last < IDLE_MS;
-    const isSilent = isIdle && echoes === this.#echoes;
-    this.#idle = isIdle ? this.#idle + Number(!isSilent) : 0;
-    this.#silent = isSilent ? this.#silent + 1 : 0;
-    this.#last = spentMs;
-    this.#echoes = echoes;
-    return spentMs > SCRIPTS_MS || this.#idle >= IDLE_LOOKS || this.#silent >= SILENT_LOOKS;
+  shouldGiveUp(pingReplies: number): boolean {
+    const { user, system } = process.cpuUsage(this.#startUsage);
+    const cpuMs = (user + system) / 1000;
+    const isIdle = cpuMs - this.#lastCpuMs < IDLE_THRESHOLD_MS;
+    const isSilent = isIdle && pingReplies === this.#pingReplies;
+    this.#idlePolls = isIdle ? this.#idlePolls + Number(!isSilent) : 0;
+    this.#silentPolls = isSilent ? this.#silentPolls + 1 : 0;
+    this.#lastCpuMs = cpuMs;
+    this.#pingReplies = pingReplies;
+    return cpuMs > MAX_CPU_MS || this.#idlePolls >= MAX_IDLE_POLLS || this.#silentPolls >= MAX_SILENT_POLLS;
   }
 }
 
-/** What became of all containers; `starts` has those that need no shell. Who takes too long never ends. */
+/**
+ * Returns the start result of every container. `starts` holds the results of those that need no shell. A
+ * container that exceeds a limit fails as `endless`.
+ */
 export function runScripts(
   containers: readonly Container[],
   starts: readonly (Start | null)[],
 ): readonly Start[] {
-  // Most deployments have no scripts.
+  // Loaded lazily, because most deployments have no scripts.
   const { MessageChannel, receiveMessageOnPort, Worker } = process.getBuiltinModule('node:worker_threads');
   const { port1, port2 } = new MessageChannel();
-  const done = new Int32Array(new SharedArrayBuffer(8));
-  const work: Work = { containers, starts, answers: port2, done, texts: textsInForce() };
+  const counters = new Int32Array(new SharedArrayBuffer(8));
+  const work: Work = { containers, starts, port: port2, counters, texts: textsInForce() };
   const thread = new Worker(threadFile(), {
     workerData: work,
     transferList: [port2],
-    resourceLimits: { maxOldGenerationSizeMb: MEMORY_MB },
+    resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
   });
-  // Running out of memory ends the thread alone; whoever waits for its answer goes on at the limit.
+  // Running out of memory ends only the worker; the polling loop then stops at its limit.
   thread.on('error', () => {});
-  const spent = new Spent();
+  const watchdog = new Watchdog();
   const all = [...starts];
-  for (let answers = 0; ; ) {
+  for (let messageCount = 0; ; ) {
     const received = receiveMessageOnPort(port1) as { readonly message: Answer } | undefined;
     if (received !== undefined) {
-      answers++;
+      messageCount++;
       if (received.message === null) break;
-      all[received.message.at] = received.message.start;
-    } else if (Atomics.wait(done, 0, answers, LOOK_MS) === 'timed-out') {
-      if (spent.isEnough(Atomics.load(done, 1))) break;
+      all[received.message.index] = received.message.start;
+    } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
+      if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) break;
       port1.postMessage(null);
     }
   }

@@ -1,4 +1,7 @@
-/** The command line of a Redis server or a Sentinel: its configuration file, and the lines that its options add (R-CONF-5). */
+/**
+ * Parses the command line of a Redis server or Sentinel into its configuration file and the lines that its
+ * options add (R-CONF-5).
+ */
 import { posix } from 'node:path';
 import { type ConfLine, splitWords } from '../../domain/deployment/confFile.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
@@ -7,30 +10,34 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 
 export interface ServerCall {
   readonly kind: 'redis' | 'sentinel';
-  /** As the process sees it; `-`: what is piped into it; null: none is named. */
+  /** The path as the process sees it; `-` for standard input. Null if no file is given. */
   readonly configPath: string | null;
   readonly options: readonly ConfLine[];
 }
 
-/** S-CONF-4: the name of the executable or an argument makes it a sentinel. */
+/** Whether the executable's name or a `--sentinel` argument starts a Sentinel (S-CONF-4). */
 export function isSentinelCall(words: readonly string[]): boolean {
   return posix.basename(words[0] ?? '').endsWith('-sentinel') || words.includes('--sentinel');
 }
 
-/** Those that need no value. */
-const ALONE = ['sentinel', 'save'];
+/** Options that need no value. */
+const VALUELESS_OPTIONS = ['sentinel', 'save'];
 
-/** `--port 6379`, also as one word; each option is a line. From Redis 7.0 on one that lacks its value takes the next option for it. */
+/**
+ * Converts each option (`--port 6379`, also as one argument) to a line. From Redis 7.0, an option without a
+ * value takes the next option as its value.
+ */
 function optionLines(
   words: readonly string[],
   at: Position,
   server: ServerVersion | undefined,
 ): readonly ConfLine[] {
   const lines: string[][] = [];
-  const takesAll = isFrom(server, '7.0');
+  const consumesNextOption = isFrom(server, '7.0');
   for (const word of words) {
     const last = lines.at(-1);
-    const lacksValue = takesAll && last?.length === 1 && !ALONE.includes(last[0]!.toLowerCase());
+    const lacksValue =
+      consumesNextOption && last?.length === 1 && !VALUELESS_OPTIONS.includes(last[0]!.toLowerCase());
     if (last === undefined || (word.startsWith('--') && !lacksValue)) {
       const text = word.replace(/^--/, '');
       lines.push(splitWords(text)?.map((part) => part.text) ?? [text]);

@@ -1,4 +1,7 @@
-/** The files that a server in a container reads, and how it can rewrite its own. */
+/**
+ * Gives a containerized server's view of its files, with hints for missing ones, and determines whether it
+ * can rewrite its configuration.
+ */
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import type { FileView } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
@@ -8,74 +11,92 @@ import type { StartedServer } from './container.ts';
 import { type ContainerFiles, FileError, mountOf, namesIn, readFile, realPath } from './files.ts';
 import { Origins } from './writtenLines.ts';
 
-/** What the messages need to know beside the container. */
+/** The Compose context that diagnostics need in addition to the container. */
 export interface Surroundings {
   /** The folder of the compose file. */
   readonly folder: string;
-  /** The compose file. */
+  /** The path of the Compose file. */
   readonly file: string;
   readonly commandAt: Position;
-  /** Where a variable stands that says a line of a configuration; undefined: none does. */
+  /**
+   * The position of the environment variable that produces a configuration line. Undefined if there is none.
+   */
   readonly variableAt: (line: string) => Position | undefined;
 }
 
-/** A file of the same name beside the compose file: probably the one that should have been mounted. */
-function nearbyFile(folder: string, path: string): string | null {
+/**
+ * Finds a file of the same name next to the Compose file or one folder down: probably the one that should
+ * have been mounted.
+ */
+function findNearbyFile(folder: string, path: string): string | null {
   const name = basename(path);
   const folders = listFolder(folder).filter((entry) => !entry.startsWith('.') && entry !== 'node_modules');
-  const places = ['', ...folders].map((entry) => join(folder, entry, name));
-  return places.find((place) => pathKind(place) === 'file') ?? null;
+  const candidates = ['', ...folders].map((entry) => join(folder, entry, name));
+  return candidates.find((candidate) => pathKind(candidate) === 'file') ?? null;
 }
 
-/** What a script of the project is likely to copy there: `sentinel.conf` for `.sentinel1.conf`, `redis.conf.example` for `redis.conf`. */
-function templateOf(path: string): string | null {
-  const plain = (name: string) =>
+/**
+ * Finds the likely template of a missing file: `sentinel.conf` for `.sentinel1.conf`, `redis.conf.example`
+ * for `redis.conf`.
+ */
+function findTemplate(path: string): string | null {
+  const withoutTemplateSuffix = (name: string) =>
     name.replace(/^\.+|[-_.]?(?:example|sample|template|tmpl|tpl|dist)\b/gi, '');
-  const withoutNumber = (name: string) => plain(name).replace(/[-_]?\d+/g, '');
+  const withoutNumber = (name: string) => withoutTemplateSuffix(name).replace(/[-_]?\d+/g, '');
   const folder = pathKind(dirname(path)) === 'missing' ? dirname(dirname(path)) : dirname(path);
   const names = listFolder(folder);
   const wanted = basename(path);
   const found =
-    names.find((name) => plain(name) === plain(wanted)) ??
+    names.find((name) => withoutTemplateSuffix(name) === withoutTemplateSuffix(wanted)) ??
     names.find((name) => withoutNumber(name) === withoutNumber(wanted));
   return found === undefined ? null : join(folder, found);
 }
 
-/** A path far from the project is told as it is. */
-function shown(path: string, folder: string): string {
-  const way = relative(folder, path);
-  return way.startsWith(join('..', '..')) ? resolve(path) : way;
+/**
+ * Formats a path relative to the project folder, or as an absolute path if it is two or more levels above it.
+ */
+function displayPath(path: string, folder: string): string {
+  const relativePath = relative(folder, path);
+  return relativePath.startsWith(join('..', '..')) ? resolve(path) : relativePath;
 }
 
-/** For a path that is mounted at `at`, and not there. */
-function wayOut(source: string, folder: string, at: string): string {
+/** The hint for a mount source that does not exist. `at` is the file and line of the mount. */
+function missingSourceHint(source: string, folder: string, at: string): string {
   const name = basename(source).toLowerCase();
-  const alike = listFolder(dirname(source)).find((other) => other.toLowerCase() === name);
-  if (alike !== undefined) {
-    return `write ${shown(join(dirname(source), alike), folder)} in ${at}: Linux tells capital letters from small ones`;
+  const caseVariant = listFolder(dirname(source)).find((other) => other.toLowerCase() === name);
+  if (caseVariant !== undefined) {
+    return `write ${displayPath(join(dirname(source), caseVariant), folder)} in ${at}: Linux tells capital letters from small ones`;
   }
-  const template = templateOf(source);
-  const isApart = pathKind(dirname(source)) === 'missing';
-  const first = isApart ? `mkdir -p ${shown(dirname(source), folder)} && ` : '';
-  const way =
-    template === null ? 'make the file' : `${first}cp ${shown(template, folder)} ${shown(source, folder)}`;
-  return `${way}, or mend ${at}`;
+  const template = findTemplate(source);
+  const isFolderMissing = pathKind(dirname(source)) === 'missing';
+  const mkdir = isFolderMissing ? `mkdir -p ${displayPath(dirname(source), folder)} && ` : '';
+  const fix =
+    template === null
+      ? 'make the file'
+      : `${mkdir}cp ${displayPath(template, folder)} ${displayPath(source, folder)}`;
+  return `${fix}, or mend ${at}`;
 }
 
-/** `/opt/shop/redis.conf` is `redis.conf` here, where the folder of the compose file is called shop: it has been copied to another place. */
-function copiedHere(source: string, folder: string): string | null {
+/**
+ * Maps a path from another machine into the project: `/opt/shop/redis.conf` becomes `redis.conf` if the
+ * Compose file's folder is named `shop`. Null if there is no such file.
+ */
+function findRelocatedPath(source: string, folder: string): string | null {
   const parts = resolve(source).split(sep);
-  const at = parts.lastIndexOf(basename(resolve(folder)));
-  if (at < 0 || !relative(folder, source).startsWith('..')) return null;
-  const here = join(folder, ...parts.slice(at + 1));
-  return pathKind(here) === 'missing' ? null : here;
+  const index = parts.lastIndexOf(basename(resolve(folder)));
+  if (index < 0 || !relative(folder, source).startsWith('..')) return null;
+  const localPath = join(folder, ...parts.slice(index + 1));
+  return pathKind(localPath) === 'missing' ? null : localPath;
 }
 
-/** The way out where lines of a script end in \r\n. */
+/**
+ * The hint for a script with \r
+ * line endings.
+ */
 export const LINE_ENDS =
   'let them end in \\n: sed -i "s/\\r$//" on that file, and * text=auto eol=lf in .gitattributes, so that it stays so';
 
-function missing(files: ContainerFiles, path: string, { folder }: Surroundings): Opened {
+function missingFileError(files: ContainerFiles, path: string, { folder }: Surroundings): Opened {
   if (path.endsWith('\r')) {
     const why = 'lines of the script that names it end in \\r\\n, and \\r is taken for a part of the name';
     return { error: 'No such file or directory', hint: `${why}: ${LINE_ENDS}` };
@@ -85,24 +106,24 @@ function missing(files: ContainerFiles, path: string, { folder }: Surroundings):
     const isFolder = mount.target === path;
     const source = isFolder ? mount.source : join(mount.source, posix.relative(mount.target, path));
     const at = `${mount.at.file}:${mount.at.line}`;
-    const here = copiedHere(source, folder);
+    const localPath = findRelocatedPath(source, folder);
     return {
-      error: `${shown(mount.source, folder)} is not there, and Docker makes an empty folder in its place`,
+      error: `${displayPath(mount.source, folder)} is not there, and Docker makes an empty folder in its place`,
       hint:
-        here === null
-          ? wayOut(source, folder, at)
-          : `write ./${relative(folder, copiedHere(mount.source, folder)!)} in ${at}, or put this folder there`,
+        localPath === null
+          ? missingSourceHint(source, folder, at)
+          : `write ./${relative(folder, findRelocatedPath(mount.source, folder)!)} in ${at}, or put this folder there`,
       ...(isFolder ? { isFolder } : {}),
-      ...(here === null ? {} : { meant: here }),
+      ...(localPath === null ? {} : { meant: localPath }),
     };
   }
-  const near = nearbyFile(folder, path);
+  const nearby = findNearbyFile(folder, path);
   const error = 'No such file or directory';
-  if (near === null) return { error, hint: 'mount the file there' };
-  return { error, hint: `add to the volumes: ./${relative(folder, near)}:${path}`, meant: near };
+  if (nearby === null) return { error, hint: 'mount the file there' };
+  return { error, hint: `add to the volumes: ./${relative(folder, nearby)}:${path}`, meant: nearby };
 }
 
-/** `*` and `?` in the last part of a path. */
+/** Compiles a glob (`*`, `?`) for one path component. */
 export function segmentPattern(segment: string): RegExp {
   const source = segment
     .replace(/[.+^${}()|\\]/g, '\\$&')
@@ -115,22 +136,23 @@ export function segmentPattern(segment: string): RegExp {
   }
 }
 
-export function viewOf({ files, folder, input }: StartedServer, around: Surroundings): FileView {
+export function viewOf({ files, folder, input }: StartedServer, context: Surroundings): FileView {
   const absolute = (path: string) => posix.resolve(folder, path);
-  let origins: Origins | null = null;
-  const placeOf = (line: string) => {
-    origins ??= new Origins([...files.read, around.file], around.commandAt);
-    return around.variableAt(line) ?? origins.placeOf(line);
+  let lineOrigins: Origins | null = null;
+  const positionOf = (line: string) => {
+    lineOrigins ??= new Origins([...files.read, context.file], context.commandAt);
+    return context.variableAt(line) ?? lineOrigins.placeOf(line);
   };
   return {
     open: (path) => {
-      if (path === '-') return { file: around.file, text: input, placeOf };
+      if (path === '-') return { file: context.file, text: input, placeOf: positionOf };
       try {
         const { text, origin } = readFile(files, absolute(path));
-        return origin === null ? { file: around.file, text, placeOf } : { file: origin, text };
+        return origin === null ? { file: context.file, text, placeOf: positionOf } : { file: origin, text };
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
-        if (error.code === 'ENOENT' || error.code === 'EISDIR') return missing(files, absolute(path), around);
+        if (error.code === 'ENOENT' || error.code === 'EISDIR')
+          return missingFileError(files, absolute(path), context);
         if (error.unreadable !== null) return error.unreadable;
         return { error: error.message.replace(/^\w+: /, ''), hint: '' };
       }
@@ -150,12 +172,12 @@ export function viewOf({ files, folder, input }: StartedServer, around: Surround
   };
 }
 
-/** How the process can rewrite its configuration file. */
+/** Whether and how the server can rewrite its configuration file. */
 export function mountKind({ files, folder }: StartedServer, path: string | null): FileMount {
   if (path === null || path === '-') return 'none';
   const full = realPath(files, posix.resolve(folder, path));
   const mount = mountOf(files, full);
-  // The text of a config or a secret is copied into the container.
+  // An inline Compose config or secret is copied into the container rather than mounted.
   if (mount === undefined || mount.content !== null) return 'writable';
   if (mount.readOnly) return 'read-only';
   return mount.target === full ? 'not-replaceable' : 'writable';

@@ -1,4 +1,4 @@
-/** The configuration of a server at the moment when it starts, as far as its start depends on it. */
+/** Reads a server's configuration at startup, to the extent that the container's startup depends on it. */
 import { posix } from 'node:path';
 import { startOf } from '../../util/parsing/problems.ts';
 import { failed, type Start, type StartedServer } from './container.ts';
@@ -6,9 +6,9 @@ import { FileError, readFile } from './files.ts';
 import { readServerCall, type ServerCall } from './serverCall.ts';
 
 export interface StartedConfig extends ServerCall {
-  /** Null: it has no file. */
+  /** The absolute path of the configuration file. Null if there is none. */
   readonly path: string | null;
-  /** Empty where nothing can be read. */
+  /** The file's text; empty if it cannot be read. */
   readonly text: string;
 }
 
@@ -25,17 +25,20 @@ export function configOf({ words, folder, files }: StartedServer): StartedConfig
   return { ...call, path, text };
 }
 
-/** Whether it goes into the background by itself: the last line that says so counts. */
+/** Whether the server daemonizes. The last `daemonize` setting wins. */
 export function isDaemon(server: StartedServer): boolean {
   const { text, options } = configOf(server);
-  const own = [...text.matchAll(/^\s*daemonize\s+"?(\w+)/gim)].map(([, value]) => value);
-  const given = options
+  const fromFile = [...text.matchAll(/^\s*daemonize\s+"?(\w+)/gim)].map(([, value]) => value);
+  const fromOptions = options
     .filter(({ words }) => words[0]!.text === 'daemonize')
     .map(({ words }) => words[1]?.text);
-  return /^yes$/i.test([...own, ...given].at(-1) ?? '');
+  return /^yes$/i.test([...fromFile, ...fromOptions].at(-1) ?? '');
 }
 
-/** Of a container whose first process it is: Docker ends all others with that one. */
+/**
+ * The start result of a container whose first process is this server. If the server daemonizes, Docker stops
+ * the container.
+ */
 export function startAlone(server: StartedServer): Start {
   return isDaemon(server)
     ? failed({ why: 'daemon', program: posix.basename(server.words[0]!) })

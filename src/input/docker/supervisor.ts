@@ -1,10 +1,10 @@
-/** supervisord → a script that starts its programs side by side. */
+/** Translates a supervisord configuration into a shell script that starts its programs in parallel. */
 import { posix } from 'node:path';
 import type { Call, Container } from './container.ts';
 import { entryOf, namesIn, readFile } from './files.ts';
 
-/** Where it looks without `-c`. */
-const PLACES = [
+/** The paths that supervisord searches without `-c`. */
+const DEFAULT_CONFIG_PATHS = [
   './supervisord.conf',
   './etc/supervisord.conf',
   '/etc/supervisord.conf',
@@ -13,8 +13,11 @@ const PLACES = [
 
 type Section = ReadonlyMap<string, string>;
 
-/** `[program:x]`, `command=...`; a line that begins with a blank goes on with the last value. */
-function sectionsOf(text: string): ReadonlyMap<string, Section> {
+/**
+ * Parses INI sections such as `[program:x]` with `command=...`. An indented line continues the previous
+ * value.
+ */
+function parseSections(text: string): ReadonlyMap<string, Section> {
   const sections = new Map<string, Map<string, string>>();
   let section = new Map<string, string>();
   let last = '';
@@ -32,35 +35,35 @@ function sectionsOf(text: string): ReadonlyMap<string, Section> {
   return sections;
 }
 
-/** The files of `[include]`, whose patterns begin at the folder of the file. */
-function included({ files }: Container, path: string, include: Section | undefined): readonly string[] {
+/** The files of the `[include]` section, whose patterns are relative to the including file's folder. */
+function includedFiles({ files }: Container, path: string, include: Section | undefined): readonly string[] {
   const patterns = include?.get('files')?.split(/\s+/).filter(Boolean) ?? [];
   return patterns.flatMap((pattern) => {
     const full = posix.resolve(posix.dirname(path), pattern);
     const folder = posix.dirname(full);
     if (entryOf(files, folder)?.kind !== 'folder') return [];
     const [begin = '', end = ''] = posix.basename(full).split('*');
-    const fits = (name: string) => name.startsWith(begin) && name.endsWith(end);
+    const matches = (name: string) => name.startsWith(begin) && name.endsWith(end);
     return namesIn(files, folder)
-      .filter(fits)
+      .filter(matches)
       .map((name) => posix.join(folder, name));
   });
 }
 
-/** Null: it has no configuration file. */
+/** The script that is equivalent to a supervisord invocation. Null if there is no configuration file. */
 export function scriptOfSupervisor(call: Call, container: Container): string | null {
   const { files } = container;
   const option = call.words.findIndex((word) => word === '-c' || word === '--configuration');
-  const given = option === -1 ? PLACES : [call.words[option + 1] ?? ''];
-  const path = given
-    .map((place) => posix.resolve(call.folder, place))
-    .find((place) => entryOf(files, place)?.kind === 'file');
+  const candidates = option === -1 ? DEFAULT_CONFIG_PATHS : [call.words[option + 1] ?? ''];
+  const path = candidates
+    .map((candidate) => posix.resolve(call.folder, candidate))
+    .find((candidate) => entryOf(files, candidate)?.kind === 'file');
   if (path === undefined) return null;
-  const own = sectionsOf(readFile(files, path).text);
-  const others = included(container, path, own.get('include')).map((other) =>
-    sectionsOf(readFile(files, other).text),
+  const mainSections = parseSections(readFile(files, path).text);
+  const includedSections = includedFiles(container, path, mainSections.get('include')).map((other) =>
+    parseSections(readFile(files, other).text),
   );
-  const programs = [own, ...others].flatMap((sections) =>
+  const programs = [mainSections, ...includedSections].flatMap((sections) =>
     [...sections].filter(([title]) => title.startsWith('program:')).map(([, section]) => section),
   );
   const commands = programs

@@ -1,66 +1,77 @@
-/** What can only be learned by starting a container again: whether a server's file outlives a restart, and which variables do nothing. */
+/**
+ * Starts a container again to find out whether a server's rewritten configuration survives a restart, and
+ * which variables have no effect.
+ */
 import { type ConfLine, parseLines } from '../../domain/deployment/confFile.ts';
 import type { Container, Lessons, Start, StartedServer } from './container.ts';
 import { FileError, writeFile } from './files.ts';
 import { configOf } from './startedConfig.ts';
 
-/** A master that no file names: from TEST-NET-1. */
-const OTHER_MASTER = 'replicaof 192.0.2.1 1';
-const NOTE = '# written by the server';
-const FOLLOWS = /^\s*(?:replicaof|slaveof)\s.*$/gim;
+/** A master address that no real configuration uses (TEST-NET-1). */
+const MARKER_REPLICAOF = 'replicaof 192.0.2.1 1';
+const MARKER_COMMENT = '# written by the server';
+const REPLICAOF_LINES = /^\s*(?:replicaof|slaveof)\s.*$/gim;
 
-/** As after a failover: a server is told whom it follows, a Sentinel notes what it knows. */
-function rewritten(server: StartedServer): string {
+/**
+ * The configuration as rewritten after a failover: a server gets a new `replicaof`, a Sentinel a marker line.
+ */
+function rewrittenConfig(server: StartedServer): string {
   const { kind, text } = configOf(server);
-  return `${kind === 'redis' ? text.replace(FOLLOWS, '') : text}\n${kind === 'redis' ? OTHER_MASTER : NOTE}\n`;
+  return `${kind === 'redis' ? text.replace(REPLICAOF_LINES, '') : text}\n${kind === 'redis' ? MARKER_REPLICAOF : MARKER_COMMENT}\n`;
 }
 
-function restarted(container: Container, { servers }: Start): Container {
+function restartedContainer(container: Container, { servers }: Start): Container {
   const last = servers.at(-1)!.files;
   const files = { ...last, written: new Map(last.written), read: new Set<string>() };
   for (const server of servers) {
     const { path } = configOf(server);
     try {
-      if (path !== null) writeFile(files, path, rewritten(server));
+      if (path !== null) writeFile(files, path, rewrittenConfig(server));
     } catch (error) {
-      // It could not write there either.
+      // The real server could not have written the file either.
       if (!(error instanceof FileError)) throw error;
     }
   }
   return { ...container, build: [], files };
 }
 
-/** The last line that says whom a server follows counts, and those of the command line come after the file. */
-function isKept(server: StartedServer | undefined): boolean {
+/**
+ * Whether the rewrite is still in effect after the restart. The last `replicaof` wins, and command-line
+ * options come after the file.
+ */
+function survivesRestart(server: StartedServer | undefined): boolean {
   if (server === undefined) return false;
   const { kind, path, text, options } = configOf(server);
-  if (kind === 'sentinel') return text.includes(NOTE);
+  if (kind === 'sentinel') return text.includes(MARKER_COMMENT);
   const lines: readonly ConfLine[] = [...parseLines(text, path ?? '', []), ...options];
-  const follows = lines.findLast(({ words }) => /^(?:replicaof|slaveof)$/i.test(words[0]!.text));
-  return follows?.text === OTHER_MASTER;
+  const replicaof = lines.findLast(({ words }) => /^(?:replicaof|slaveof)$/i.test(words[0]!.text));
+  return replicaof?.text === MARKER_REPLICAOF;
 }
 
-/** What a container comes to: its servers as called, with their files, and whom it asks for what. */
-function outcomeOf(start: Start | null): string {
+/**
+ * A comparable fingerprint of a start: the servers' command lines and configuration files, and the script's
+ * queries.
+ */
+function fingerprintOf(start: Start | null): string {
   const servers = start?.servers.map((server) => [server.words, configOf(server).text]) ?? null;
   return JSON.stringify([servers, start?.questions ?? []]);
 }
 
-function isIn(outcome: string, value: string): boolean {
+function containsValue(fingerprint: string, value: string): boolean {
   const text = value.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-  return value === '' || new RegExp(`(?<![\\w.-])${text}(?![\\w.-])`).test(outcome);
+  return value === '' || new RegExp(`(?<![\\w.-])${text}(?![\\w.-])`).test(fingerprint);
 }
 
-/** With other values, or without the variables. */
-function withOthers(
+/** A fresh container in which the named variables have different values or, with `unset`, are removed. */
+function withChangedVariables(
   container: Container,
   { servers }: Start,
   names: readonly string[],
-  isWithout = false,
+  unset = false,
 ): Container {
   const environment = new Map(container.call.environment);
   for (const name of names) {
-    if (isWithout) environment.delete(name);
+    if (unset) environment.delete(name);
     else environment.set(name, `${environment.get(name) ?? ''}7`);
   }
   const { files } = servers.at(-1)!;
@@ -72,29 +83,30 @@ function withOthers(
   };
 }
 
-/** Gives containers to start, and takes what became of them; null: it cannot be told. */
+/** Yields the containers to start and receives their results, or null if a result cannot be determined. */
 export function* trialsOf(container: Container, first: Start): Generator<Container, Lessons, Start | null> {
-  const again = yield restarted(container, first);
-  // A file that is not there cannot tell.
-  const isThere = (server: StartedServer) => configOf(server).text !== '' || configOf(server).path === null;
+  const restart = yield restartedContainer(container, first);
+  // A missing file allows no conclusion.
+  const hasConfig = (server: StartedServer) => configOf(server).text !== '' || configOf(server).path === null;
   const keepsFile = first.servers.map(
-    (server, place) => again === null || !isThere(server) || isKept(again.servers[place]),
+    (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );
-  const outcome = outcomeOf(first);
-  // A value that is in force is no news, wherever it comes from.
+  const fingerprint = fingerprintOf(first);
+  // Skip variables whose value appears in the outcome: that value is in effect, wherever it comes from.
   const names = (container.tried ?? []).filter(
-    (name) => !isIn(outcome, container.call.environment.get(name)!),
+    (name) => !containsValue(fingerprint, container.call.environment.get(name)!),
   );
-  let idle: readonly string[] = names;
-  // Of some a script asks only whether they are there.
-  for (const isWithout of [false, true]) {
-    if (idle.length === 0) break;
-    if (outcomeOf(yield withOthers(container, first, idle, isWithout)) === outcome) continue;
-    const alone: string[] = [];
-    for (const name of idle.length === 1 ? [] : idle) {
-      if (outcomeOf(yield withOthers(container, first, [name], isWithout)) === outcome) alone.push(name);
+  let unused: readonly string[] = names;
+  // Also try unsetting, because a script may only test whether a variable is set.
+  for (const unset of [false, true]) {
+    if (unused.length === 0) break;
+    if (fingerprintOf(yield withChangedVariables(container, first, unused, unset)) === fingerprint) continue;
+    const stillUnused: string[] = [];
+    for (const name of unused.length === 1 ? [] : unused) {
+      if (fingerprintOf(yield withChangedVariables(container, first, [name], unset)) === fingerprint)
+        stillUnused.push(name);
     }
-    idle = alone;
+    unused = stillUnused;
   }
-  return { keepsFile, idle };
+  return { keepsFile, idle: unused };
 }

@@ -1,15 +1,18 @@
-/** Where the lines of a configuration come from that a container has written itself: its scripts, templates, or the command. */
+/**
+ * Traces the lines of a configuration that a container generated back to their source: a script, a template
+ * or the command.
+ */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
 
-/** Finds a line in the files that it may have come from. */
+/** Searches candidate source files for a generated line. */
 export class Origins {
   readonly #lines: readonly { readonly text: string; readonly file: string; readonly line: number }[];
-  readonly #otherwise: Position;
+  readonly #fallback: Position;
 
-  /** `files`: paths on this machine, the likeliest first. */
-  constructor(files: readonly string[], otherwise: Position) {
-    this.#otherwise = otherwise;
+  /** `files` are local paths, the most likely first. `fallback` is the position used if nothing matches. */
+  constructor(files: readonly string[], fallback: Position) {
+    this.#fallback = fallback;
     this.#lines = files.flatMap((file) => {
       const opened = readText(file);
       if ('error' in opened) return [];
@@ -17,25 +20,30 @@ export class Origins {
     });
   }
 
-  /** The line itself, else the most similar one of those with the same two words at its beginning: its variables are replaced. */
+  /**
+   * The position of the exact line or, since variables may have been substituted, of the most similar line
+   * with the same first two words.
+   */
   placeOf(line: string): Position {
     const text = line.trim();
     const words = text.split(/\s+/);
     const start = words.slice(0, 2).join(' ');
-    const shared = (known: string) => words.filter((word) => known.split(/[\s'"\\]+/).includes(word)).length;
-    // `port` without a value is not in `ports:`.
-    const isAlike = ({ text: known }: { readonly text: string }, part: string) =>
-      known.includes(part) && (words.length > 1 || shared(known) > 0);
+    const countSharedWords = (candidate: string) =>
+      words.filter((word) => candidate.split(/[\s'"\\]+/).includes(word)).length;
+    // A single word must match a whole word: `port` does not match `ports:`.
+    const matches = ({ text: candidate }: { readonly text: string }, part: string) =>
+      candidate.includes(part) && (words.length > 1 || countSharedWords(candidate) > 0);
     for (const part of start.includes(' ') ? [text, start] : [text]) {
-      const all = this.#lines.filter((known) => isAlike(known, part));
-      // A comment that explains a directive is as similar; one that a script makes a line of is alone.
-      const lines = all.filter(({ text: known }) => !/^\s*#/.test(known));
-      const alike = lines.length > 0 ? lines : all;
-      const most = Math.max(...alike.map((known) => shared(known.text)));
-      const found = alike.find((known) => shared(known.text) === most);
+      const all = this.#lines.filter((candidate) => matches(candidate, part));
+      // Prefer lines that are not comments. Use a comment only if nothing else matches, since a script may
+      // have uncommented it.
+      const lines = all.filter(({ text: candidate }) => !/^\s*#/.test(candidate));
+      const candidates = lines.length > 0 ? lines : all;
+      const maxShared = Math.max(...candidates.map((candidate) => countSharedWords(candidate.text)));
+      const found = candidates.find((candidate) => countSharedWords(candidate.text) === maxShared);
       if (found !== undefined)
         return { file: found.file, line: found.line, column: found.text.indexOf(part) + 1 };
     }
-    return this.#otherwise;
+    return this.#fallback;
   }
 }

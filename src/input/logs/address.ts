@@ -1,12 +1,12 @@
-/** Addresses as they stand in logs. */
+/** Parses and formats `host:port` addresses as they appear in logs. */
 
 export interface Address {
-  /** An IP address without brackets, or a host name. */
+  /** An IP address without brackets, or a hostname. */
   readonly host: string;
   readonly port: string;
 }
 
-/** `10.0.0.2:6379`, `[fd00::2]:6379`, `fd00::2:6379`; null without a port. */
+/** Parses `10.0.0.2:6379`, `[fd00::2]:6379` or `fd00::2:6379`. Null if there is no port. */
 export function parseAddress(text: string): Address | null {
   const match = /^(?:\[([^\]]+)\]|(.+)):(\d{1,5})$/.exec(text);
   return match === null ? null : { host: (match[1] ?? match[2])!, port: match[3]! };

@@ -1,4 +1,4 @@
-/** Clocks that disagree: an answer that was logged before its question. */
+/** Detects clock skew between logs from replies that were logged before their requests. */
 
 import { parseInstance, parseVote } from '../../domain/document/payload.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
@@ -6,27 +6,27 @@ import type { Names } from './names.ts';
 import { type Source, sourceKeys } from './sources.ts';
 import type { Entry } from './timeline.ts';
 
-/** Lines are written a little after what they tell. */
+/** Allowed skew, because a line is written slightly after the event that it describes. */
 const TOLERANCE_MS = 10;
 
-/** How far the clock of `of` is ahead of `than`'s: at least `least`, at most `most`. */
-interface Bounds {
-  readonly of: Source;
-  readonly than: Source;
-  least: number;
-  most: number;
-  /** Where the greatest contradiction stands. */
+/** Bounds on how far the clock of `subject` is ahead of the clock of `reference`. */
+interface SkewBounds {
+  readonly subject: Source;
+  readonly reference: Source;
+  minMs: number;
+  maxMs: number;
+  /** The line of the subject's log that last tightened the bounds. */
   line: number;
 }
 
-/** A warning for each pair of logs whose order contradicts what must have come first. */
+/** Returns a warning for each pair of logs whose timestamps contradict causal order. */
 export function clockWarnings(entries: readonly Entry[], names: Names): Diagnostic[] {
-  const pairs = new Map<string, Bounds>();
+  const pairs = new Map<string, SkewBounds>();
   const bySource = groupBySource(entries);
   const byName = new Map([...bySource.keys()].map((source) => [names.sourceName(source), source]));
-  noteVotes(entries, bySource, byName, pairs, names);
-  notePromotions(entries, bySource, byName, pairs, names);
-  return [...pairs.values()].filter(contradicts).map((bounds) => warning(bounds, names));
+  addVoteBounds(entries, bySource, byName, pairs, names);
+  addPromotionBounds(entries, bySource, byName, pairs, names);
+  return [...pairs.values()].filter(isSkewed).map((bounds) => skewWarning(bounds, names));
 }
 
 function groupBySource(entries: readonly Entry[]): Map<Source, Entry[]> {
@@ -39,33 +39,36 @@ function groupBySource(entries: readonly Entry[]): Map<Source, Entry[]> {
   return groups;
 }
 
-type Sides = readonly [of: Source, than: Source];
+type SourcePair = readonly [subject: Source, reference: Source];
 
-/** Narrows what is known: `of` logged `entry` at least `least` and at most `most` after the other's clock. */
-function narrow(
-  pairs: Map<string, Bounds>,
-  [of, than]: Sides,
+/** Tightens a pair's bounds: `entry` shows that the subject's clock is between `minMs` and `maxMs` ahead. */
+function tightenBounds(
+  pairs: Map<string, SkewBounds>,
+  [subject, reference]: SourcePair,
   entry: Entry,
-  least: number,
-  most: number,
+  minMs: number,
+  maxMs: number,
 ): void {
-  const key = `${of.file}\0${of.origin}\0${of.kind}\0${than.file}\0${than.origin}`;
+  const key = `${subject.file}\0${subject.origin}\0${subject.kind}\0${reference.file}\0${reference.origin}`;
   const known = pairs.get(key);
   if (known === undefined) {
-    pairs.set(key, { of, than, least, most, line: entry.line });
+    pairs.set(key, { subject, reference, minMs, maxMs, line: entry.line });
     return;
   }
-  if (least > known.least || most < known.most) known.line = entry.line;
-  known.least = Math.max(known.least, least);
-  known.most = Math.min(known.most, most);
+  if (minMs > known.minMs || maxMs < known.maxMs) known.line = entry.line;
+  known.minMs = Math.max(known.minMs, minMs);
+  known.maxMs = Math.min(known.maxMs, maxMs);
 }
 
-/** A vote is given after the request of the candidate, and reaches it after that (S-VOTE-1, S-ASK-1). */
-function noteVotes(
+/**
+ * Derives bounds from votes: a vote is cast after the candidate requests it and before the candidate receives
+ * it (S-VOTE-1, S-ASK-1).
+ */
+function addVoteBounds(
   entries: readonly Entry[],
   bySource: ReadonlyMap<Source, readonly Entry[]>,
   byName: ReadonlyMap<string, Source>,
-  pairs: Map<string, Bounds>,
+  pairs: Map<string, SkewBounds>,
   names: Names,
 ): void {
   for (const vote of entries) {
@@ -75,44 +78,53 @@ function noteVotes(
     if (candidate === undefined || candidate === vote.source) continue;
     const log = bySource.get(candidate) ?? [];
     const voter = names.sourceName(vote.source);
-    const asked = log.find(({ event, message }) => event === '+new-epoch' && Number(message) === epoch);
+    const requested = log.find(({ event, message }) => event === '+new-epoch' && Number(message) === epoch);
     const received = log.find(({ event, message }) => {
       const words = message.split(' ');
       return (
         event === 'vote-received' && Number(words.at(-1)) === epoch && names.sentinelName(words[0]!) === voter
       );
     });
-    if (asked === undefined || received === undefined) continue;
-    narrow(pairs, [vote.source, candidate], vote, vote.atMs - received.atMs, vote.atMs - asked.atMs);
+    if (requested === undefined || received === undefined) continue;
+    tightenBounds(
+      pairs,
+      [vote.source, candidate],
+      vote,
+      vote.atMs - received.atMs,
+      vote.atMs - requested.atMs,
+    );
   }
 }
 
-/** A replica becomes a master after the leader is about to tell it, and before the leader learns that it has (S-FSM-5). */
-function notePromotions(
+/**
+ * Derives bounds from promotions: a replica becomes master after the leader prepares the command and before
+ * the leader sees the new role (S-FSM-5).
+ */
+function addPromotionBounds(
   entries: readonly Entry[],
   bySource: ReadonlyMap<Source, readonly Entry[]>,
   byName: ReadonlyMap<string, Source>,
-  pairs: Map<string, Bounds>,
+  pairs: Map<string, SkewBounds>,
   names: Names,
 ): void {
-  const told = new Map<string, Entry>();
+  const promotionStarts = new Map<string, Entry>();
   for (const entry of entries) {
-    const about = parseInstance(entry.message);
-    if (about.type === '') continue;
-    const node = names.dataName(about);
+    const instance = parseInstance(entry.message);
+    if (instance.type === '') continue;
+    const node = names.dataName(instance);
     const key = `${names.sourceName(entry.source)} ${node}`;
-    if (entry.event === '+failover-state-send-slaveof-noone') told.set(key, entry);
-    const order = told.get(key);
+    if (entry.event === '+failover-state-send-slaveof-noone') promotionStarts.set(key, entry);
+    const promotionStart = promotionStarts.get(key);
     const server = byName.get(node);
-    if (entry.event !== '+promoted-slave' || order === undefined || server === undefined) continue;
-    const obeyed = nearest(bySource.get(server) ?? [], entry.atMs);
-    if (obeyed === null) continue;
-    const least = obeyed.atMs - entry.atMs;
-    narrow(pairs, [server, entry.source], obeyed, least, obeyed.atMs - order.atMs);
+    if (entry.event !== '+promoted-slave' || promotionStart === undefined || server === undefined) continue;
+    const promotion = nearestPromotion(bySource.get(server) ?? [], entry.atMs);
+    if (promotion === null) continue;
+    const minMs = promotion.atMs - entry.atMs;
+    tightenBounds(pairs, [server, entry.source], promotion, minMs, promotion.atMs - promotionStart.atMs);
   }
 }
 
-function nearest(log: readonly Entry[], atMs: number): Entry | null {
+function nearestPromotion(log: readonly Entry[], atMs: number): Entry | null {
   const promotions = log.filter(({ event, message }) => event === 'role-changed' && message === 'master');
   return promotions.reduce<Entry | null>(
     (best, each) => (best === null || Math.abs(each.atMs - atMs) < Math.abs(best.atMs - atMs) ? each : best),
@@ -120,21 +132,21 @@ function nearest(log: readonly Entry[], atMs: number): Entry | null {
   );
 }
 
-function contradicts({ least, most }: Bounds): boolean {
-  return least > TOLERANCE_MS || most < -TOLERANCE_MS;
+function isSkewed({ minMs, maxMs }: SkewBounds): boolean {
+  return minMs > TOLERANCE_MS || maxMs < -TOLERANCE_MS;
 }
 
-function warning({ of, than, least, most, line }: Bounds, names: Names): Diagnostic {
-  const ahead = least > TOLERANCE_MS;
-  const [lower, upper] = ahead ? [least, most] : [-most, -least];
+function skewWarning({ subject, reference, minMs, maxMs, line }: SkewBounds, names: Names): Diagnostic {
+  const ahead = minMs > TOLERANCE_MS;
+  const [lower, upper] = ahead ? [minMs, maxMs] : [-maxMs, -minMs];
   const by = lower <= upper ? `${lower} to ${upper} ms` : `${lower} ms or so`;
   const middle = Math.round(lower <= upper ? (lower + upper) / 2 : lower);
   return {
     severity: 'warning',
-    at: { file: of.file, line, column: 1 },
-    message: `the clock of ${names.sourceName(of)} is ${by} ${ahead ? 'ahead of' : 'behind'} that of ${names.sourceName(than)}`,
+    at: { file: subject.file, line, column: 1 },
+    message: `the clock of ${names.sourceName(subject)} is ${by} ${ahead ? 'ahead of' : 'behind'} that of ${names.sourceName(reference)}`,
     found: 'an answer that was logged before its question',
     expected: 'clocks that agree',
-    hint: `--offset ${sourceKeys(of)[0]}=${ahead ? '-' : '+'}${middle}ms`,
+    hint: `--offset ${sourceKeys(subject)[0]}=${ahead ? '-' : '+'}${middle}ms`,
   };
 }

@@ -1,4 +1,4 @@
-/** Reading what a person names: logs, and the file of names. */
+/** Reads the input files of `import`: the logs and the `--names` file. */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
@@ -6,14 +6,17 @@ import { readBytes, readText } from '../../util/parsing/source.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import type { LogFile } from './sources.ts';
 
-const LOG_BYTES_MAX = 256 * 1_048_576;
+const MAX_LOG_BYTES = 256 * 1_048_576;
 
-/** All logs, or an InputError that tells of every one that cannot be read. */
+/**
+ * Reads all logs.
+ * @throws InputError that lists every log that cannot be read.
+ */
 export function readLogFiles(paths: readonly string[]): LogFile[] {
   const problems: Problems = [];
   const files: LogFile[] = [];
   for (const path of new Set(paths)) {
-    const opened = readBytes(path, LOG_BYTES_MAX);
+    const opened = readBytes(path, MAX_LOG_BYTES);
     if ('error' in opened) addError(problems, startOf(path), opened.error, { hint: opened.hint });
     else if (isGzip(opened.bytes)) {
       addError(problems, startOf(path), 'the log is compressed', {
@@ -30,19 +33,19 @@ function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** A power failure leaves zero bytes and torn characters in a log: they are passed over. */
+/** Decodes a log leniently: a power failure can leave NUL bytes and truncated characters. */
 function decode(bytes: Uint8Array): string {
   return new TextDecoder('utf-8').decode(bytes).replaceAll('\0', '');
 }
 
-/** One entry of a file of names, with its place. */
+/** One entry of the names file, with its source position. */
 export interface NameEntry {
   readonly key: string;
   readonly name: string;
   readonly at: Position;
 }
 
-/** A mapping of addresses, hosts, ids, files or containers to node names. */
+/** Reads the names file: a YAML mapping from addresses, hosts, ids, files or containers to node names. */
 export function readNamesFile(path: string): NameEntry[] {
   const problems: Problems = [];
   const opened = readText(path);
@@ -53,7 +56,7 @@ export function readNamesFile(path: string): NameEntry[] {
   const tree = readYaml(opened.text, path, problems);
   throwErrors(problems);
   if (tree?.kind !== 'mapping') {
-    throw new InputError([badNames(startOf(path), opened.text.split('\n')[0] ?? '')]);
+    throw new InputError([notAMappingError(startOf(path), opened.text.split('\n')[0] ?? '')]);
   }
   const entries: NameEntry[] = [];
   for (const [key, { keyAt, value }] of tree.entries) {
@@ -68,7 +71,7 @@ export function readNamesFile(path: string): NameEntry[] {
   return entries;
 }
 
-function badNames(at: Position, found: string): Diagnostic {
+function notAMappingError(at: Position, found: string): Diagnostic {
   return {
     severity: 'error',
     at,
@@ -79,7 +82,7 @@ function badNames(at: Position, found: string): Diagnostic {
   };
 }
 
-/** A name that can stand in a message: one word. */
+/** Whether a name can be used in event messages: it must be a single word. */
 export function isNodeName(text: string): boolean {
   return /^[\w.-]+$/.test(text);
 }

@@ -1,58 +1,67 @@
-/** Which Sentinel, or which address, a log belongs to. */
+/** Determines which Sentinel id or server address each log belongs to. */
 import { parseInstance, parseSwitch, parseVote } from '../../domain/document/payload.ts';
 import { addressKey, parseAddress } from './address.ts';
 import type { Members } from './members.ts';
 import { type Source, sourceKeys, sourceLabel } from './sources.ts';
 
-/** A Sentinel's source → its ids; a server's → its addresses. A source that cannot be placed has none. */
+/**
+ * `keys` maps a Sentinel's log to its ids and a server's log to its addresses. Unidentified logs are missing
+ * from it.
+ */
 export interface Identities {
   readonly keys: ReadonlyMap<Source, readonly string[]>;
-  /** Servers that are placed only because one log and one address were left over. */
+  /** Server logs that were identified only by elimination: one log and one address were left. */
   readonly guessed: ReadonlySet<Source>;
 }
 
-/** `given` are the names that a person gave: a log that has the name of an address belongs to it. */
+/**
+ * Identifies each log. `userNames` are the names given by the user: a log with the same name as an address
+ * belongs to that address.
+ */
 export function identify(
   sources: readonly Source[],
-  members: Members,
-  given: ReadonlyMap<string, string>,
+  mentioned: Members,
+  userNames: ReadonlyMap<string, string>,
 ): Identities {
   const servers = sources.filter(({ kind }) => kind === 'server');
-  const sure = identifyServers(sources, servers, members, given);
-  const placed = eliminate(servers, [...members.data.keys()], new Map(sure), (source, key) => {
-    return !followed(source).has(key);
+  const certain = identifyServers(sources, servers, mentioned, userNames);
+  const matched = matchByElimination(servers, [...mentioned.data.keys()], new Map(certain), (source, key) => {
+    return !mastersOf(source).has(key);
   });
   return {
-    keys: new Map([...identifySentinels(sources, members), ...placed]),
-    guessed: new Set([...placed.keys()].filter((source) => !sure.has(source))),
+    keys: new Map([...identifySentinels(sources, mentioned), ...matched]),
+    guessed: new Set([...matched.keys()].filter((source) => !certain.has(source))),
   };
 }
 
-function identifySentinels(all: readonly Source[], members: Members): Map<Source, readonly string[]> {
+function identifySentinels(all: readonly Source[], mentioned: Members): Map<Source, readonly string[]> {
   const sources = all.filter(({ kind }) => kind === 'sentinel');
   const found = new Map<Source, readonly string[]>();
   for (const source of sources) {
-    const ids = source.ownIds.length > 0 ? source.ownIds : ownVotes(source);
+    const ids = source.ownIds.length > 0 ? source.ownIds : idsFromOwnVote(source);
     if (ids.length > 0) found.set(source, ids);
   }
-  return eliminate(sources, [...members.sentinels.keys()], found, (source, id) => {
-    return !(members.peersOf.get(source)?.has(id) ?? false);
+  return matchByElimination(sources, [...mentioned.sentinels.keys()], found, (source, id) => {
+    return !(mentioned.peersOf.get(source)?.has(id) ?? false);
   });
 }
 
-/** Who starts a failover votes for itself first (S-START-3, S-ASK-1). */
-function ownVotes(source: Source): string[] {
-  let trying = false;
+/**
+ * Infers a Sentinel's id from its votes: a Sentinel that starts a failover first votes for itself (S-START-3,
+ * S-ASK-1).
+ */
+function idsFromOwnVote(source: Source): string[] {
+  let isStartingFailover = false;
   for (const { event, message } of source.events) {
-    if (event === '+try-failover') trying = true;
-    else if (event === '+vote-for-leader' && trying) return [parseVote(message).candidate];
-    else if (event === '+new-epoch') trying = false;
+    if (event === '+try-failover') isStartingFailover = true;
+    else if (event === '+vote-for-leader' && isStartingFailover) return [parseVote(message).candidate];
+    else if (event === '+new-epoch') isStartingFailover = false;
   }
   return [];
 }
 
-/** What is left over belongs together where neither side has another choice. */
-function eliminate(
+/** Pairs the remaining logs and keys wherever neither side has another possible match. */
+function matchByElimination(
   sources: readonly Source[],
   keys: readonly string[],
   found: Map<Source, readonly string[]>,
@@ -61,60 +70,64 @@ function eliminate(
   for (;;) {
     const taken = new Set([...found.values()].flat());
     const free = keys.filter((key) => !taken.has(key));
-    const unplaced = sources.filter((source) => !found.has(source));
-    const pair = unplaced
-      .map((source) => ({ source, choice: free.filter((key) => fits(source, key)) }))
-      .find(({ source, choice }) => {
-        const key = choice[0];
-        if (key === undefined || choice.length > 1) return false;
-        return !unplaced.some((other) => other !== source && fits(other, key));
+    const unmatched = sources.filter((source) => !found.has(source));
+    const pair = unmatched
+      .map((source) => ({ source, candidates: free.filter((key) => fits(source, key)) }))
+      .find(({ source, candidates }) => {
+        const key = candidates[0];
+        if (key === undefined || candidates.length > 1) return false;
+        return !unmatched.some((other) => other !== source && fits(other, key));
       });
     if (pair === undefined) return found;
-    found.set(pair.source, pair.choice);
+    found.set(pair.source, pair.candidates);
   }
 }
 
 function identifyServers(
   all: readonly Source[],
   servers: readonly Source[],
-  members: Members,
-  given: ReadonlyMap<string, string>,
+  mentioned: Members,
+  userNames: ReadonlyMap<string, string>,
 ): Map<Source, readonly string[]> {
   const found = new Map<Source, readonly string[]>();
   const isFree = (key: string) => ![...found.values()].flat().includes(key);
   for (const source of servers) {
-    const own = [...givenAddresses(source, given), ...source.ownAddresses.map(normal)];
-    const known = own.filter((key) => members.data.has(key) || given.has(key));
+    const own = [...userNamedAddresses(source, userNames), ...source.ownAddresses.map(normalizeAddress)];
+    const known = own.filter((key) => mentioned.data.has(key) || userNames.has(key));
     if (known.length > 0) found.set(source, [...new Set(known)]);
   }
   for (const source of servers) {
-    const named = found.has(source) ? null : namedAfter(source, members);
+    const named = found.has(source) ? null : addressFromLogName(source, mentioned);
     if (named !== null && isFree(named)) found.set(source, [named]);
   }
   const rest = servers.filter((source) => !found.has(source));
-  for (const [source, key] of firstMaster(all, rest, members)) if (isFree(key)) found.set(source, [key]);
+  for (const [source, key] of matchInitialMaster(all, rest, mentioned))
+    if (isFree(key)) found.set(source, [key]);
   return found;
 }
 
-function givenAddresses(source: Source, given: ReadonlyMap<string, string>): string[] {
+function userNamedAddresses(source: Source, userNames: ReadonlyMap<string, string>): string[] {
   const name = sourceKeys(source)
-    .map((key) => given.get(key))
+    .map((key) => userNames.get(key))
     .find((each) => each !== undefined);
   const wanted = name ?? sourceLabel(source);
-  return [...given]
+  return [...userNames]
     .filter(([key, value]) => value === wanted && parseAddress(key) !== null)
     .map(([key]) => key);
 }
 
-function normal(text: string): string {
+function normalizeAddress(text: string): string {
   const address = parseAddress(text);
   return address === null ? text : addressKey(address);
 }
 
-/** The one address whose host, or else whose port, stands in the name of the log. */
-function namedAfter(source: Source, members: Members): string | null {
+/**
+ * The only address whose host, or failing that whose port, appears in the log's name. Null if there is no
+ * unique match.
+ */
+function addressFromLogName(source: Source, mentioned: Members): string | null {
   const label = sourceLabel(source);
-  const entries = [...members.data.entries()];
+  const entries = [...mentioned.data.entries()];
   const exact = entries.filter(([, { host }]) => host === label || host.split('.')[0] === label);
   if (exact.length === 1) return exact[0]![0];
   const both = entries.filter(([, { host, port }]) => hasWord(label, host) && hasWord(label, port));
@@ -126,34 +139,37 @@ function namedAfter(source: Source, members: Members): string | null {
 }
 
 function hasWord(label: string, word: string): boolean {
-  const at = label.indexOf(word);
-  if (at < 0) return false;
-  const around = `${label[at - 1] ?? ''}${label[at + word.length] ?? ''}`;
+  const index = label.indexOf(word);
+  if (index < 0) return false;
+  const around = `${label[index - 1] ?? ''}${label[index + word.length] ?? ''}`;
   return !/[0-9A-Za-z]/.test(around);
 }
 
-/** The only unplaced server that was a master when the only master of the Sentinels was the first one. */
-function firstMaster(
+/**
+ * Matches the Sentinels' initial master to the only unidentified server that was a master before the first
+ * failover. Requires a single master name.
+ */
+function matchInitialMaster(
   all: readonly Source[],
   servers: readonly Source[],
-  members: Members,
+  mentioned: Members,
 ): [Source, string][] {
-  if (members.masters.size !== 1) return [];
+  if (mentioned.masters.size !== 1) return [];
   const sentinels = all.filter(({ kind }) => kind === 'sentinel');
-  const key = sentinels.map(masterAtFirst).find((each) => each !== null);
+  const key = sentinels.map(initialMasterOf).find((each) => each !== null);
   if (key === undefined || key === null) return [];
-  const fallMs = Math.min(
-    ...sentinels.flatMap(({ events }) => events.filter(endsReign).map((e) => e.localMs)),
+  const firstFailoverMs = Math.min(
+    ...sentinels.flatMap(({ events }) => events.filter(isMasterChange).map((e) => e.localMs)),
   );
-  const masters = servers.filter(({ roles }) => roles[0]?.role === 'M' && roles[0].fromMs < fallMs);
+  const masters = servers.filter(({ roles }) => roles[0]?.role === 'M' && roles[0].fromMs < firstFailoverMs);
   return masters.length === 1 ? [[masters[0]!, key]] : [];
 }
 
-function endsReign({ event }: { readonly event: string }): boolean {
+function isMasterChange({ event }: { readonly event: string }): boolean {
   return event === '+failover-state-send-slaveof-noone' || event === '+switch-master';
 }
 
-function masterAtFirst(source: Source): string | null {
+function initialMasterOf(source: Source): string | null {
   for (const { event, message } of source.events) {
     const { masterHost, masterPort } = parseInstance(message);
     if (masterPort !== '') return addressKey({ host: masterHost, port: masterPort });
@@ -163,10 +179,10 @@ function masterAtFirst(source: Source): string | null {
   return null;
 }
 
-/** Whom a server followed: it cannot be one of them. */
-function followed(source: Source): ReadonlySet<string> {
+/** The addresses that a server replicated from; none of them can be its own. */
+function mastersOf(source: Source): ReadonlySet<string> {
   const keys = source.events.flatMap(({ event, message }) =>
     event === 'replica-connecting' || event === 'role-changed' ? [message.replace('replica ', '')] : [],
   );
-  return new Set(keys.map(normal));
+  return new Set(keys.map(normalizeAddress));
 }

@@ -1,4 +1,4 @@
-/** Real logs of Sentinels and servers as a run document. */
+/** Converts real Sentinel and Redis logs into a run result. */
 import { EVENTS, type EventName } from '../../../models/events.ts';
 import { failoversOf } from '../../domain/document/failovers.ts';
 import type { RunDocument, RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
@@ -25,20 +25,23 @@ import { eventsIn, type Window, type WindowWishes, windowOf } from './window.ts'
 
 export interface ImportOptions {
   readonly given: GivenNames;
-  /** Minutes east of Greenwich of logs that do not tell; null when not given. */
+  /** The UTC offset in minutes for logs that do not reveal theirs. Null if not given. */
   readonly zoneMin: number | null;
-  /** Log, container or node → milliseconds to add to its times. */
+  /** Maps a log, container or node name to the milliseconds to add to its timestamps. */
   readonly offsetsMs: ReadonlyMap<string, number>;
-  /** Made when the zone of the logs is known, as a time without a zone is a local one. */
+  /**
+   * Returns the requested time window. It takes the logs' UTC offset, because times given without a zone are
+   * local.
+   */
   readonly window: (zoneMin: number) => WindowWishes;
 }
 
-/** A log, and who it was found to be. */
+/** A log and the node that it was identified as. */
 export interface ImportedNode {
   readonly name: string;
   readonly kind: Source['kind'];
   readonly file: string;
-  /** Ids of a Sentinel, addresses of a server; empty when neither could be found. */
+  /** A Sentinel's ids or a server's addresses; empty if the log could not be identified. */
   readonly known: readonly string[];
   readonly events: number;
 }
@@ -46,9 +49,11 @@ export interface ImportedNode {
 export interface Imported {
   readonly document: RunDocument;
   readonly nodes: readonly ImportedNode[];
-  /** Nodes that the logs speak of, but that have no log here. */
+  /** Nodes that the logs mention but whose own logs were not given. */
   readonly absent: readonly string[];
-  /** All attempts of the logs, with times in milliseconds after time zero. */
+  /**
+   * All failover attempts in the logs, including those outside the window, with times in ms after time zero.
+   */
   readonly failovers: readonly RunFailover[];
   readonly zero: { readonly stamp: string; readonly reason: string; readonly zone: string };
   readonly firstStamp: string;
@@ -57,44 +62,54 @@ export interface Imported {
   readonly strange: readonly StrangeLine[];
   readonly unstamped: readonly StrangeLine[];
   readonly quiet: number;
-  /** Events that a log at Redis's default level does not have. */
+  /** The number of events dropped because they are below Redis's default log level. */
   readonly belowLevel: number;
   readonly outside: number;
   readonly names: Names;
-  /** The keys of offsets that no log answers to. */
+  /** The keys of `offsetsMs` that match no log. */
   readonly unusedOffsets: readonly string[];
 }
 
-/** Throws an InputError for a file that is no log, or when none is a Sentinel's. */
+/**
+ * Imports logs.
+ * @throws InputError if a file is not a log, or if there is no Sentinel log.
+ */
 export function importLogs(files: readonly LogFile[], options: ImportOptions): Imported {
-  const read = readSources(files);
-  refuseStrangers(files, read);
-  const members = membersOf(read.sources);
-  const identities = identify(read.sources, members, options.given);
-  const names = namesOf(read.sources, members, identities, options.given);
-  const { clock, unusedOffsets } = clockOf(read.sources, names, options);
-  const timeline = timelineOf(read.sources, clock);
-  const events = timeline.entries.map((entry) => runEvent(entry, names));
-  const shown = events.filter(({ level }) => level === 'notice' || level === 'warning');
-  const sentinels = sentinelNames(read.sources, names);
-  const attempts = failoversOf(shown, sentinels);
-  const window = windowOf(shown, attempts, checkedWishes(options, timeline, attempts.length, files));
-  const told = shifted(eventsIn(shown, window), window.zeroMs);
+  const parsed = readSources(files);
+  refuseStrangers(files, parsed);
+  const mentioned = membersOf(parsed.sources);
+  const identities = identify(parsed.sources, mentioned, options.given);
+  const names = namesOf(parsed.sources, mentioned, identities, options.given);
+  const { clock, unusedOffsets } = clockOf(parsed.sources, names, options);
+  const timeline = timelineOf(parsed.sources, clock);
+  const events = timeline.entries.map((entry) => toRunEvent(entry, names));
+  const visibleEvents = events.filter(({ level }) => level === 'notice' || level === 'warning');
+  const sentinels = sentinelNames(parsed.sources, names);
+  const attempts = failoversOf(visibleEvents, sentinels);
+  const window = windowOf(
+    visibleEvents,
+    attempts,
+    validatedWindowRequest(options, timeline, attempts.length, files),
+  );
+  const windowEvents = relativeToZero(eventsIn(visibleEvents, window), window.zeroMs);
   const stamp = (ms: number) => formatStamp(ms + timeline.zoneMin * 60_000);
   return {
-    document: documentOf(told, read, sentinels, window, stamp),
-    nodes: read.sources.map((source) => nodeOf(source, names, identities)),
-    absent: absentNodes(members, names, read.sources),
-    failovers: failoversOf(shifted(shown, window.zeroMs), sentinels),
-    zero: { stamp: stamp(window.zeroMs), reason: window.zeroReason, zone: zoneText(timeline, read) },
+    document: documentOf(windowEvents, parsed, sentinels, window, stamp),
+    nodes: parsed.sources.map((source) => nodeOf(source, names, identities)),
+    absent: absentNodes(mentioned, names, parsed.sources),
+    failovers: failoversOf(relativeToZero(visibleEvents, window.zeroMs), sentinels),
+    zero: { stamp: stamp(window.zeroMs), reason: window.zeroReason, zone: zoneText(timeline, parsed) },
     firstStamp: stamp(events[0]?.t ?? 0),
     lastStamp: stamp(events.at(-1)?.t ?? 0),
-    warnings: [...sourceWarnings(read.sources, names, identities), ...clockWarnings(timeline.entries, names)],
-    strange: read.strange,
-    unstamped: read.unstamped,
-    quiet: read.quiet,
-    belowLevel: events.length - shown.length,
-    outside: shown.length - told.length,
+    warnings: [
+      ...sourceWarnings(parsed.sources, names, identities),
+      ...clockWarnings(timeline.entries, names),
+    ],
+    strange: parsed.strange,
+    unstamped: parsed.unstamped,
+    quiet: parsed.quiet,
+    belowLevel: events.length - visibleEvents.length,
+    outside: visibleEvents.length - windowEvents.length,
     names,
     unusedOffsets,
   };
@@ -114,19 +129,19 @@ function clockOf(
   };
 }
 
-function checkedWishes(
+function validatedWindowRequest(
   { window }: ImportOptions,
   { zoneMin }: Timeline,
   attempts: number,
   files: readonly LogFile[],
 ): WindowWishes {
-  const wishes = window(zoneMin);
-  if (wishes.failover === null || wishes.failover <= attempts) return wishes;
+  const request = window(zoneMin);
+  if (request.failover === null || request.failover <= attempts) return request;
   throw new InputError([
     {
       severity: 'error',
       at: startOf(files[0]!.path),
-      message: `the logs have no failover ${wishes.failover}`,
+      message: `the logs have no failover ${request.failover}`,
       found: attempts === 0 ? 'no +try-failover' : `${attempts} of them`,
       expected: attempts === 0 ? 'a log of the Sentinel that led' : `--failover 1 to ${attempts}`,
       hint: 'leave --failover out to see all that the logs tell',
@@ -139,34 +154,34 @@ function sentinelNames(sources: readonly Source[], names: Names): string[] {
   return [...new Set(sentinels)];
 }
 
-function absentNodes(members: Members, names: Names, sources: readonly Source[]): string[] {
+function absentNodes(mentioned: Members, names: Names, sources: readonly Source[]): string[] {
   const present = new Set(sources.map(names.sourceName));
-  const data = [...members.data.values()].map(names.dataName);
-  const sentinels = [...members.sentinels.keys()].map(names.sentinelName);
+  const data = [...mentioned.data.values()].map(names.dataName);
+  const sentinels = [...mentioned.sentinels.keys()].map(names.sentinelName);
   return [...new Set([...data, ...sentinels])].filter((name) => !present.has(name));
 }
 
-const MARKS: Readonly<Record<string, string>> = {
+const LEVEL_BY_MARK: Readonly<Record<string, string>> = {
   '.': 'debug',
   '-': 'verbose',
   '*': 'notice',
   '#': 'warning',
 };
 
-function runEvent(entry: Entry, names: Names): RunEvent {
+function toRunEvent(entry: Entry, names: Names): RunEvent {
   const { event, mark, source, atMs } = entry;
-  const known = Object.hasOwn(EVENTS, event) ? EVENTS[event as EventName].level : MARKS[mark]!;
-  const message = event === 'next-failover-delay' ? delayInstant(entry) : renameMessage(entry, names);
-  return { t: atMs, node: names.sourceName(source), event, level: known, message };
+  const level = Object.hasOwn(EVENTS, event) ? EVENTS[event as EventName].level : LEVEL_BY_MARK[mark]!;
+  const message = event === 'next-failover-delay' ? failoverDelayEnd(entry) : renameMessage(entry, names);
+  return { t: atMs, node: names.sourceName(source), event, level, message };
 }
 
-/** The log has local time, to the second. */
-function delayInstant({ message, atMs, localMs }: Entry): string {
+/** The end of a failover delay on the common clock. The log gives it in local time, in whole seconds. */
+function failoverDelayEnd({ message, atMs, localMs }: Entry): string {
   const untilMs = parseCtime(message);
   return untilMs === null ? '' : String(untilMs + (atMs - localMs));
 }
 
-function shifted(events: readonly RunEvent[], zeroMs: number): RunEvent[] {
+function relativeToZero(events: readonly RunEvent[], zeroMs: number): RunEvent[] {
   return events.map((event) => {
     const isDelay = event.event === 'next-failover-delay' && event.message !== '';
     const message = isDelay ? String(Number(event.message) - zeroMs) : event.message;
@@ -216,8 +231,8 @@ function zoneText({ zoneMin, zoneKnown }: Timeline, { yearless }: Sources): stri
   if (!zoneKnown) return `local time of the logs${year}`;
   const sign = zoneMin < 0 ? '-' : '+';
   const minutes = Math.abs(zoneMin);
-  const two = (value: number) => String(value).padStart(2, '0');
+  const pad2 = (value: number) => String(value).padStart(2, '0');
   return zoneMin === 0
     ? `UTC${year}`
-    : `UTC${sign}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}${year}`;
+    : `UTC${sign}${pad2(Math.floor(minutes / 60))}:${pad2(minutes % 60)}${year}`;
 }

@@ -1,28 +1,31 @@
-/** One line of a Redis log, with whatever docker, compose, kubectl or a system logger has put before it. */
+/** Parses one line of a Redis log, including any prefix added by Docker, Compose, kubectl or syslog. */
 import { monthNumber, parseInstant, type Stamp, timeOfDay } from '../../util/text/calendar.ts';
 
-/** X a Sentinel, M a master, S a replica, C a child or a server that starts; `?` up to Redis 2.8, which wrote none. */
+/**
+ * X: Sentinel, M: master, S: replica, C: child process or starting server. `?`: Redis 2.8 and earlier, which
+ * logged no role.
+ */
 export type LogRole = 'X' | 'M' | 'S' | 'C' | '?';
 
 export interface LogLine {
-  /** Who wrote it, by the name before the line: a container, pod or host. Empty when there is none. */
+  /** The container, pod or host named in the line's prefix. Empty if there is none. */
   readonly origin: string;
-  /** The instant that the runtime wrote before the line, which has a zone; null when there is none. */
+  /** The container runtime's timestamp in the prefix, in Unix ms. Null if there is none. */
   readonly originMs: number | null;
   readonly role: LogRole;
   readonly stamp: Stamp;
-  /** `.` debug, `-` verbose, `*` notice, `#` warning. */
+  /** The log level: `.` debug, `-` verbose, `*` notice, `#` warning. */
   readonly mark: string;
   readonly text: string;
 }
 
-const LINE =
+const LOG_LINE =
   /^(.*?)(?:\d+:([XMSC])|\[\d+\]) (\d{1,2}) ([A-Z][a-z]{2}) (?:(\d{4}) )?(\d\d:\d\d:\d\d)(?:\.(\d{1,3}))? ([.\-*#]) (.*)$/;
-const ESCAPES = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*[A-Za-z]`, 'g');
+const ANSI_ESCAPES = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*[A-Za-z]`, 'g');
 
-/** Null for a line without Redis's stamp. */
+/** Parses a line. Null if it has no valid Redis timestamp. */
 export function parseLogLine(raw: string): LogLine | null {
-  const match = LINE.exec(unwrap(raw));
+  const match = LOG_LINE.exec(unwrap(raw));
   if (match === null) return null;
   const month = monthNumber(match[4]!);
   const dayMs = timeOfDay(match[6]!, match[7] ?? '');
@@ -37,9 +40,9 @@ export function parseLogLine(raw: string): LogLine | null {
   };
 }
 
-/** Without colours; a line of docker's json-file driver is taken out of its JSON. */
+/** Strips colour codes and unwraps a line of Docker's json-file log driver. */
 function unwrap(raw: string): string {
-  const line = raw.includes('\u001b') ? raw.replace(ESCAPES, '') : raw;
+  const line = raw.includes('\u001b') ? raw.replace(ANSI_ESCAPES, '') : raw;
   if (!line.startsWith('{"log":')) return line;
   try {
     const { log, time } = JSON.parse(line) as { readonly log?: unknown; readonly time?: unknown };
@@ -49,10 +52,13 @@ function unwrap(raw: string): string {
   }
 }
 
-const INSTANT = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)/;
+const ISO_TIMESTAMP = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)/;
 
-/** compose `name  | `; kubectl `[pod/name/container] `; stern `pod container `; syslog `Jan 12 10:00:00 host prog[1]: `. */
-const ORIGINS: readonly RegExp[] = [
+/**
+ * Prefix formats: Compose `name | `, kubectl `[pod/name/container] `, syslog `Jan 12 10:00:00 host prog[1]:
+ * `, stern `pod container `.
+ */
+const ORIGIN_PREFIXES: readonly RegExp[] = [
   /^\s*(\S+?)\s*\|/,
   /^\s*\[(?:pod\/)?([^/\]\s]+)(?:\/[^\]]*)?\]/,
   /^\s*[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d (\S+) \S+:/,
@@ -61,10 +67,10 @@ const ORIGINS: readonly RegExp[] = [
 
 function readOrigin(prefix: string): { readonly origin: string; readonly originMs: number | null } {
   if (prefix === '') return { origin: '', originMs: null };
-  const instant = parseInstant(INSTANT.exec(prefix)?.[0] ?? '');
+  const instant = parseInstant(ISO_TIMESTAMP.exec(prefix)?.[0] ?? '');
   const originMs = instant === null ? null : instant.localMs - (instant.zoneMin ?? 0) * 60_000;
-  const rest = prefix.replace(INSTANT, '').replace(/^\s*(stdout|stderr) [FP]\s*/, '');
-  for (const pattern of ORIGINS) {
+  const rest = prefix.replace(ISO_TIMESTAMP, '').replace(/^\s*(stdout|stderr) [FP]\s*/, '');
+  for (const pattern of ORIGIN_PREFIXES) {
     const name = pattern.exec(rest)?.[1];
     if (name !== undefined) return { origin: name, originMs };
   }

@@ -1,20 +1,20 @@
-/** Who the logs speak of: data nodes by address, Sentinels by id. */
+/** Collects the nodes that the logs mention: data nodes by address, Sentinels by id. */
 import { parseInstance, parseSwitch, parseVote } from '../../domain/document/payload.ts';
 import { type Address, addressKey, parseAddress } from './address.ts';
 import type { Source, SourceEvent } from './sources.ts';
 
 export interface Members {
-  /** Data nodes that Sentinels name, in the order of first mention. */
+  /** The data nodes that Sentinels mention, by `host:port`, in order of first mention. */
   readonly data: ReadonlyMap<string, Address>;
-  /** A Sentinel's id → the addresses that its peers saw. */
+  /** Maps a Sentinel's id to the addresses at which its peers saw it. */
   readonly sentinels: ReadonlyMap<string, readonly Address[]>;
-  /** The Sentinels that a source names as its peers. */
+  /** The ids of the Sentinels that each log mentions as peers. */
   readonly peersOf: ReadonlyMap<Source, ReadonlySet<string>>;
-  /** Master names. */
+  /** The names of the monitored masters. */
   readonly masters: ReadonlySet<string>;
 }
 
-interface Draft {
+interface MutableNodes {
   readonly data: Map<string, Address>;
   readonly sentinels: Map<string, Address[]>;
   readonly peersOf: Map<Source, Set<string>>;
@@ -22,59 +22,64 @@ interface Draft {
 }
 
 export function membersOf(sources: readonly Source[]): Members {
-  const draft: Draft = { data: new Map(), sentinels: new Map(), peersOf: new Map(), masters: new Set() };
+  const nodes: MutableNodes = {
+    data: new Map(),
+    sentinels: new Map(),
+    peersOf: new Map(),
+    masters: new Set(),
+  };
   for (const source of sources) {
     if (source.kind !== 'sentinel') continue;
     const peers = new Set<string>();
-    draft.peersOf.set(source, peers);
-    for (const id of source.ownIds) noteSentinel(draft, id, null);
-    for (const event of source.events) noteEvent(draft, peers, event);
+    nodes.peersOf.set(source, peers);
+    for (const id of source.ownIds) addSentinel(nodes, id, null);
+    for (const event of source.events) addFromEvent(nodes, peers, event);
   }
-  return draft;
+  return nodes;
 }
 
-function noteEvent(draft: Draft, peers: Set<string>, { event, message }: SourceEvent): void {
+function addFromEvent(nodes: MutableNodes, peers: Set<string>, { event, message }: SourceEvent): void {
   if (event === '+switch-master') {
     const { master, from, fromPort, to, toPort } = parseSwitch(message);
     if (master === '') return;
-    draft.masters.add(master);
-    noteData(draft, { host: from, port: fromPort });
-    noteData(draft, { host: to, port: toPort });
+    nodes.masters.add(master);
+    addDataNode(nodes, { host: from, port: fromPort });
+    addDataNode(nodes, { host: to, port: toPort });
   } else if (event === '+vote-for-leader') {
-    noteSentinel(draft, parseVote(message).candidate, null);
+    addSentinel(nodes, parseVote(message).candidate, null);
   } else if (event === 'vote-received') {
     const [voter = ''] = message.split(' ');
-    noteSentinel(draft, voter, null);
+    addSentinel(nodes, voter, null);
     peers.add(voter);
   } else {
-    notePayload(draft, peers, message);
+    addFromInstance(nodes, peers, message);
   }
 }
 
-function notePayload(draft: Draft, peers: Set<string>, message: string): void {
+function addFromInstance(nodes: MutableNodes, peers: Set<string>, message: string): void {
   const { type, name: id, host, port, master, masterHost, masterPort } = parseInstance(message);
   if (master === '') return;
-  noteData(draft, { host: masterHost, port: masterPort });
-  draft.masters.add(master);
+  addDataNode(nodes, { host: masterHost, port: masterPort });
+  nodes.masters.add(master);
   if (type !== 'sentinel') {
-    noteData(draft, { host, port });
+    addDataNode(nodes, { host, port });
     return;
   }
-  // Up to 2.8 a Sentinel was called by its address.
+  // Up to Redis 2.8, a Sentinel was named by its address instead of an id.
   if (parseAddress(id) !== null) return;
   peers.add(id);
-  noteSentinel(draft, id, { host, port });
+  addSentinel(nodes, id, { host, port });
 }
 
-function noteData(draft: Draft, address: Address): void {
+function addDataNode(nodes: MutableNodes, address: Address): void {
   const key = addressKey(address);
-  if (!draft.data.has(key)) draft.data.set(key, address);
+  if (!nodes.data.has(key)) nodes.data.set(key, address);
 }
 
-function noteSentinel(draft: Draft, id: string, address: Address | null): void {
+function addSentinel(nodes: MutableNodes, id: string, address: Address | null): void {
   if (!/^[0-9a-f]{40}$/.test(id)) return;
-  const known = draft.sentinels.get(id) ?? [];
+  const known = nodes.sentinels.get(id) ?? [];
   if (address !== null && !known.some((each) => addressKey(each) === addressKey(address)))
     known.push(address);
-  draft.sentinels.set(id, known);
+  nodes.sentinels.set(id, known);
 }

@@ -1,14 +1,17 @@
-/** Logs that cannot be imported, and logs that can, but with a doubt. */
+/** Errors for logs that cannot be imported, and warnings for logs whose import is uncertain. */
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { startOf } from '../../util/parsing/problems.ts';
 import type { Identities } from './identify.ts';
 import type { Names } from './names.ts';
 import type { LogFile, Source, Sources } from './sources.ts';
 
-/** Throws an InputError for a file that is no log, or when no Sentinel's log is there or none tells anything. */
+/**
+ * Checks that the logs can be imported.
+ * @throws InputError if a file is not a log, there is no Sentinel log, or there are no events.
+ */
 export function refuseStrangers(files: readonly LogFile[], { sources }: Sources): void {
-  const known = new Set(sources.filter(({ recognised }) => recognised > 0).map(({ file }) => file));
-  const problems = files.filter(({ path }) => !known.has(path)).map(strangeFile);
+  const logPaths = new Set(sources.filter(({ recognised }) => recognised > 0).map(({ file }) => file));
+  const problems = files.filter(({ path }) => !logPaths.has(path)).map(notALogError);
   const at = startOf(files[0]?.path ?? '');
   if (problems.length === 0 && !sources.some(({ kind }) => kind === 'sentinel')) {
     problems.push({
@@ -26,16 +29,16 @@ export function refuseStrangers(files: readonly LogFile[], { sources }: Sources)
       at,
       message: 'nothing happens in the logs',
       found: 'not one event',
-      expected: EXAMPLE,
+      expected: EXAMPLE_LINE,
       hint: 'name logs of the time that you want to see',
     });
   }
   if (problems.length > 0) throw new InputError(problems);
 }
 
-const EXAMPLE = '1:X 23 Nov 2026 21:10:07.352 # +sdown master mymaster 10.0.0.2 6379';
+const EXAMPLE_LINE = '1:X 23 Nov 2026 21:10:07.352 # +sdown master mymaster 10.0.0.2 6379';
 
-function strangeFile({ path, text }: LogFile): Diagnostic {
+function notALogError({ path, text }: LogFile): Diagnostic {
   const lines = text.split('\n');
   const first = lines.findIndex((line) => line.trim() !== '');
   return {
@@ -43,28 +46,29 @@ function strangeFile({ path, text }: LogFile): Diagnostic {
     at: { file: path, line: Math.max(first, 0) + 1, column: 1 },
     message: 'no line of the file is one that Sentinel or Redis writes',
     found: (lines[first] ?? '').trim().slice(0, 120),
-    expected: EXAMPLE,
+    expected: EXAMPLE_LINE,
     hint: 'name logs of redis-sentinel or redis-server; what docker or kubectl puts before a line may stay',
   };
 }
 
-/** Logs that could not be placed, and clocks that went back. */
+/** Diagnostics for logs that were not identified or only guessed, and for clocks that jumped backwards. */
 export function sourceWarnings(
   sources: readonly Source[],
   names: Names,
   identities: Identities,
 ): Diagnostic[] {
   return sources.flatMap((source) => {
-    const found: Diagnostic[] = [];
+    const diagnostics: Diagnostic[] = [];
     if (source.events.length > 0 && !identities.keys.has(source))
-      found.push(unplaced(source, names.sourceName(source)));
-    if (identities.guessed.has(source)) found.push(guess(source, names, identities.keys.get(source)![0]!));
-    if (source.clockWentBack !== null) found.push(backwards(source, source.clockWentBack));
-    return found;
+      diagnostics.push(unidentifiedWarning(source, names.sourceName(source)));
+    if (identities.guessed.has(source))
+      diagnostics.push(guessedAddressNote(source, names, identities.keys.get(source)![0]!));
+    if (source.clockWentBack !== null) diagnostics.push(clockJumpWarning(source, source.clockWentBack));
+    return diagnostics;
   });
 }
 
-function unplaced(source: Source, name: string): Diagnostic {
+function unidentifiedWarning(source: Source, name: string): Diagnostic {
   const isSentinel = source.kind === 'sentinel';
   return {
     severity: 'warning',
@@ -78,7 +82,7 @@ function unplaced(source: Source, name: string): Diagnostic {
   };
 }
 
-function guess(source: Source, names: Names, key: string): Diagnostic {
+function guessedAddressNote(source: Source, names: Names, key: string): Diagnostic {
   const name = names.sourceName(source);
   return {
     severity: 'note',
@@ -90,7 +94,7 @@ function guess(source: Source, names: Names, key: string): Diagnostic {
   };
 }
 
-function backwards(source: Source, { line, byMs }: NonNullable<Source['clockWentBack']>): Diagnostic {
+function clockJumpWarning(source: Source, { line, byMs }: NonNullable<Source['clockWentBack']>): Diagnostic {
   return {
     severity: 'warning',
     at: { file: source.file, line, column: 1 },

@@ -1,10 +1,10 @@
-/** Messages of events with node names in place of addresses and ids. */
+/** Replaces addresses and Sentinel ids in event messages with node names. */
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import { type Address, addressKey, parseAddress } from './address.ts';
 import type { Names } from './names.ts';
 import type { LoggedEvent } from './sentinelLines.ts';
 
-/** The message as a run document has it. */
+/** Rewrites a logged message into the form used in a run result. */
 export function renameMessage({ event, message }: LoggedEvent, names: Names): string {
   switch (event) {
     case '+switch-master':
@@ -29,27 +29,33 @@ function dataNameOf(text: string, names: Names): string {
 }
 
 function renamePayload(message: string, names: Names): string | null {
-  const about = parseInstance(message);
-  const { type, name, port, master, masterHost, masterPort, rest } = about;
+  const instance = parseInstance(message);
+  const { type, name, port, master, masterHost, masterPort, rest } = instance;
   if (type === '') return null;
-  const node = type === 'sentinel' ? sentinelNode(name, about, names) : names.dataName(about);
-  const words = [type, instanceName(type, name, node, about), node, port];
+  const node = type === 'sentinel' ? sentinelNode(name, instance, names) : names.dataName(instance);
+  const words = [type, instanceName(type, name, node, instance), node, port];
   if (type !== 'master' && master !== '')
     words.push('@', master, names.dataName({ host: masterHost, port: masterPort }), masterPort);
   return [...words, ...rest.map((word) => names.sentinelName(word))].join(' ');
 }
 
-/** A master is called by its name, a replica by its address, a Sentinel by its id. */
+/**
+ * An instance's name field, which is the master name for a master, the address for a replica, and the id for
+ * a Sentinel.
+ */
 function instanceName(type: string, name: string, node: string, address: Address): string {
   if (type === 'master') return name;
   if (type === 'sentinel') return node;
   return node === addressKey(address) ? node : `${node}:${address.port}`;
 }
 
-/** Up to 2.8 a Sentinel was called by its address. */
+/**
+ * A Sentinel's node name, or its address if the id is unknown: up to Redis 2.8, Sentinels were named by
+ * address.
+ */
 function sentinelNode(name: string, address: Address, names: Names): string {
-  const known = names.sentinelName(name);
-  return known === name ? addressKey(address) : known;
+  const nodeName = names.sentinelName(name);
+  return nodeName === name ? addressKey(address) : nodeName;
 }
 
 function renameSwitch(message: string, names: Names): string {
@@ -62,23 +68,23 @@ function renameSwitch(message: string, names: Names): string {
   return [master, before, fromPort, after, toPort].join(' ');
 }
 
-/** `master <name> <host> <port> ip <host> port <port> for <id>`. */
+/** Rewrites `master <name> <host> <port> ip <host> port <port> for <id>`. */
 function renameAddressSwitch(message: string, names: Names): string {
-  const about = parseInstance(message);
-  if (about.type === '') return renameWords(message, names);
-  const id = about.rest.at(-1) ?? '';
-  const rest = about.rest.map((word, index) => (index === 1 ? names.sentinelName(id) : word));
-  const words = [about.type, about.name, names.dataName(about), about.port];
+  const instance = parseInstance(message);
+  if (instance.type === '') return renameWords(message, names);
+  const id = instance.rest.at(-1) ?? '';
+  const rest = instance.rest.map((word, index) => (index === 1 ? names.sentinelName(id) : word));
+  const words = [instance.type, instance.name, names.dataName(instance), instance.port];
   return [...words, ...rest.slice(0, -1), names.sentinelName(id)].join(' ');
 }
 
-/** Ids, and `host:port` of data nodes, wherever they stand. */
+/** Replaces Sentinel ids and the `host:port` of data nodes anywhere in a message. */
 function renameWords(message: string, names: Names): string {
   return message
     .split(' ')
     .map((word) => {
-      const known = names.sentinelName(word);
-      if (known !== word) return known;
+      const nodeName = names.sentinelName(word);
+      if (nodeName !== word) return nodeName;
       const address = parseAddress(word);
       if (address === null) return word;
       const name = names.dataName(address);

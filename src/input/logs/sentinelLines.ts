@@ -1,15 +1,21 @@
-/** What lines of a Sentinel's log mean (S-EVENT-1): its events, and the lines that are no published events. */
+/**
+ * Converts Sentinel log lines to events: both the published events and the lines that are only logged
+ * (S-EVENT-1).
+ */
 
-/** An event as the log has it: addresses and ids are not named yet. */
+/** An event as logged, with addresses and ids not yet replaced by node names. */
 export interface LoggedEvent {
   readonly event: string;
   readonly message: string;
 }
 
-/** A rule: a pattern, the event it stands for, and which part of the line is the message. */
+/**
+ * A line pattern, the event that it yields, and the message template, in which `$1` is the first capture
+ * group.
+ */
 export type LineRule = readonly [pattern: RegExp, event: string, message: string];
 
-const EVENT = /^([+-][a-z][a-z-]*)(?: (.*))?$/;
+const EVENT_LINE = /^([+-][a-z][a-z-]*)(?: (.*))?$/;
 
 const RULES: readonly LineRule[] = [
   [/^(\S+ voted for \S+ \d+)$/, 'vote-received', '$1'],
@@ -26,8 +32,8 @@ const RULES: readonly LineRule[] = [
   [/^Sentinel is now ready to exit, bye bye/, 'exited', '0'],
 ];
 
-/** Known lines that stand for no event. */
-const QUIET: readonly RegExp[] = [
+/** Known lines that yield no event. */
+const IGNORED_LINES: readonly RegExp[] = [
   /^Sentinel ID is /,
   /^Sentinel (new )?configuration saved/,
   /^oO0OoO0OoO0Oo /,
@@ -44,26 +50,26 @@ const QUIET: readonly RegExp[] = [
   /^(<lua> |(Static )?Module \S+ (successfully loaded|unloaded))/,
 ];
 
-/** The event of a line; `quiet` when the line is known to stand for none; null when it is not known. */
+/** The event for a line; `quiet` for a known line that yields none. Null if the line is not recognised. */
 export function readSentinelLine(text: string): LoggedEvent | 'quiet' | null {
-  const event = EVENT.exec(text);
+  const event = EVENT_LINE.exec(text);
   if (event !== null) return { event: event[1]!, message: (event[2] ?? '').trim() };
-  return readByRules(text, RULES, QUIET);
+  return readByRules(text, RULES, IGNORED_LINES);
 }
 
 export function readByRules(
   text: string,
   rules: readonly LineRule[],
-  quiet: readonly RegExp[],
+  ignored: readonly RegExp[],
 ): LoggedEvent | 'quiet' | null {
   for (const [pattern, event, message] of rules) {
     const match = pattern.exec(text);
     if (match !== null) return { event, message: message.replace('$1', match[1] ?? '') };
   }
-  return quiet.some((pattern) => pattern.test(text)) ? 'quiet' : null;
+  return ignored.some((pattern) => pattern.test(text)) ? 'quiet' : null;
 }
 
-/** The id in `Sentinel ID is <id>`. */
+/** Extracts the id from `Sentinel ID is <id>`. */
 export function ownSentinelId(text: string): string | null {
   return /^Sentinel ID is ([0-9a-f]{40})$/.exec(text)?.[1] ?? null;
 }

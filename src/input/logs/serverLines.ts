@@ -1,4 +1,4 @@
-/** What lines of a redis-server's log mean, under the project's event names. Older versions say slave for replica. */
+/** Converts redis-server log lines to the simulator's events. Older versions write `slave` for `replica`. */
 import type { LogLine } from './logLine.ts';
 import { type LineRule, type LoggedEvent, readByRules } from './sentinelLines.ts';
 
@@ -41,8 +41,8 @@ const RULES: readonly LineRule[] = [
   [/^(Replica was unable to write command to disk\.)$/, 'disk-error', '$1'],
 ];
 
-/** Known lines that stand for no event. */
-const QUIET: readonly RegExp[] = [
+/** Known lines that yield no event. */
+const IGNORED_LINES: readonly RegExp[] = [
   /^oO0OoO0OoO0Oo /,
   /^(Redis|Valkey) version=/,
   /^(Configuration loaded|Server (initialized|started)|Running mode=|monotonic clock: )/,
@@ -62,9 +62,9 @@ const QUIET: readonly RegExp[] = [
   /^(Loading RDB|RDB:? |Done loading RDB|Reading RDB|Concurrent|\d+ changes in \d+ seconds)/,
   /^(Creating AOF|AOF |Removing the|DB loaded from (base|incr)|Starting (automatic )?rewriting|Asynchronous AOF)/,
   /^(Received SIG|Calling fsync|Saving the final RDB)/,
-  // A Unix socket beside the port.
+  // Ignore the Unix socket, so that a server is ready only once.
   /^(The server is now ready to accept connections at |Ready to accept connections unix)/,
-  // Redis 8 sends a full copy by a connection of its own, which ends with it.
+  // Redis 8 does a full resync over a separate connection, which closes afterwards.
   /^(Replica \S+ is capable of rdb channel|PSYNC is not possible|Starting to deliver RDB|Connection with replica \(rdbchannel\))/,
   /^(Replica (main|bio) thread|Loading the RDB and finalizing|Reused RDB file|Cleaning slot migration log)/,
   /^(Parent agreed to stop|Concatenating [\d.]+ MB|Residual parent diff|SYNC append only file|Opening AOF|BGSAVE done)/,
@@ -72,13 +72,16 @@ const QUIET: readonly RegExp[] = [
   /^CONFIG REWRITE executed/,
 ];
 
-/** As readSentinelLine, for a redis-server. A child that saves speaks for itself; its parent says when that is done. */
+/**
+ * The event for a line; `quiet` for a known line that yields none, null for an unknown one. Lines of a child
+ * process yield none, because the parent logs the result too.
+ */
 export function readServerLine({ role, text }: Pick<LogLine, 'role' | 'text'>): LoggedEvent | 'quiet' | null {
-  const told = readByRules(text, RULES, QUIET);
-  return role === 'C' && told !== null ? 'quiet' : told;
+  const event = readByRules(text, RULES, IGNORED_LINES);
+  return role === 'C' && event !== null ? 'quiet' : event;
 }
 
-/** The address at which a server was spoken to: `laddr` of the client that asked for another role. */
+/** The server's own address, taken from the `laddr` of the client that requested a role change. */
 export function ownAddress(text: string): string | null {
   return /\(user request from '.*? laddr=(\S+) /.exec(text)?.[1] ?? null;
 }

@@ -1,4 +1,4 @@
-/** Log files, sorted by who wrote their lines. */
+/** Parses log files and groups their lines by the process that wrote them. */
 import { basename } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { stampMs } from '../../util/text/calendar.ts';
@@ -11,108 +11,114 @@ export interface LogFile {
   readonly text: string;
 }
 
-/** An event of a source; `localMs` is the time as logged. */
+/** An event in one process's log. `localMs` is the timestamp as logged. */
 export interface SourceEvent extends LoggedEvent {
   readonly localMs: number;
   readonly mark: string;
   readonly line: number;
 }
 
-/** A line that stands for nothing known. */
+/** A line that was not recognised. */
 export interface StrangeLine {
   readonly at: Position;
   readonly text: string;
 }
 
-/** One process's log: a file, or the lines of one container in it. */
+/** One process's log: a whole file, or one container's lines in a file. */
 export interface Source {
   readonly file: string;
-  /** The container, pod or host before the lines; empty when there is none. */
+  /** The container, pod or host in the lines' prefix; empty if there is none. */
   readonly origin: string;
   readonly kind: 'sentinel' | 'server';
   readonly events: SourceEvent[];
-  /** Lines whose meaning is known. */
+  /** The number of recognised lines. */
   recognised: number;
-  /** A Sentinel's ids from `Sentinel ID is`, a server's addresses from `laddr`, each once. */
+  /**
+   * A Sentinel's distinct ids, from `Sentinel ID is`. `ownAddresses` are a server's distinct addresses, from
+   * `laddr`.
+   */
   readonly ownIds: string[];
   readonly ownAddresses: string[];
-  /** When it logged as a master (M) and as a replica (S), in runs. */
+  /** The start of each period in which the process logged as a master (M) or a replica (S). */
   readonly roles: { readonly role: 'M' | 'S'; readonly fromMs: number }[];
-  /** Local time less the runtime's instants, to the quarter of an hour; null without such instants. */
+  /**
+   * The UTC offset in minutes: local time minus the runtime's timestamp, rounded to 15 minutes. Null without
+   * runtime timestamps.
+   */
   zoneMin: number | null;
-  /** The version that it said it is; empty when it did not. */
+  /** The version that the process logged; empty if it logged none. */
   version: string;
-  /** The first line on which the clock went back, or null. */
+  /** The first line at which the clock jumped backwards, or null. */
   clockWentBack: { readonly line: number; readonly byMs: number } | null;
 }
 
 export interface Sources {
   readonly sources: readonly Source[];
   readonly strange: readonly StrangeLine[];
-  /** Lines without Redis's stamp, but for blank ones. */
+  /** Non-blank lines without a Redis timestamp. */
   readonly unstamped: readonly StrangeLine[];
-  /** Known lines that stand for no event. */
+  /** The number of known lines that yield no event. */
   readonly quiet: number;
-  /** True when the logs have no year. */
+  /** Whether the timestamps lack a year. */
   readonly yearless: boolean;
 }
 
-interface Placed {
+interface LocatedLine {
   readonly file: string;
   readonly number: number;
   readonly line: LogLine;
 }
 
-/** What a log without years is dated in: a leap year, so that each day exists. */
-const NO_YEAR = 2000;
+/** The year assumed for timestamps without one: a leap year, so that every date is valid. */
+const DEFAULT_YEAR = 2000;
 
 export function readSources(files: readonly LogFile[]): Sources {
-  const placed: Placed[] = [];
+  const lines: LocatedLine[] = [];
   const unstamped: StrangeLine[] = [];
   let signals = 0;
   for (const { path, text } of files) {
     text.split(/\r?\n/).forEach((raw, index) => {
       const line = parseLogLine(raw);
-      if (line !== null) placed.push({ file: path, number: index + 1, line });
+      if (line !== null) lines.push({ file: path, number: index + 1, line });
       else if (/^.*\d+:signal-handler \(\d+\) /.test(raw)) signals++;
-      else if (raw.trim() !== '') unstamped.push(strangeLine(path, index + 1, raw.trim()));
+      else if (raw.trim() !== '') unstamped.push(unrecognisedLine(path, index + 1, raw.trim()));
     });
   }
-  const year = placed.find(({ line }) => line.stamp.year !== null)?.line.stamp.year ?? null;
-  const reading: Reading = { sources: new Map(), strange: [], quiet: signals, year: year ?? NO_YEAR };
-  const old = oldSentinels(placed);
-  for (const each of placed) readLine(reading, each, old);
+  const year = lines.find(({ line }) => line.stamp.year !== null)?.line.stamp.year ?? null;
+  const state: ParseState = { sources: new Map(), strange: [], quiet: signals, year: year ?? DEFAULT_YEAR };
+  const legacySentinels = findLegacySentinels(lines);
+  for (const each of lines) readLine(state, each, legacySentinels);
   return {
-    sources: [...reading.sources.values()].map(({ source }) => source),
-    strange: reading.strange,
+    sources: [...state.sources.values()].map(({ source }) => source),
+    strange: state.strange,
     unstamped,
-    quiet: reading.quiet,
-    yearless: placed.length > 0 && year === null,
+    quiet: state.quiet,
+    yearless: lines.length > 0 && year === null,
   };
 }
 
-function strangeLine(file: string, line: number, text: string): StrangeLine {
+function unrecognisedLine(file: string, line: number, text: string): StrangeLine {
   return { at: { file, line, column: 1 }, text };
 }
 
-interface Draft {
+interface SourceState {
   readonly source: Source;
   year: number;
   month: number;
   lastMs: number;
 }
 
-interface Reading {
-  readonly sources: Map<string, Draft>;
+interface ParseState {
+  readonly sources: Map<string, SourceState>;
   readonly strange: StrangeLine[];
   quiet: number;
   readonly year: number;
 }
 
-/** Logs of up to 2.8 do not say who writes: an event tells a Sentinel. */
-function oldSentinels(placed: readonly Placed[]): ReadonlySet<string> {
+/** Finds the Sentinel logs of Redis 2.8 and earlier, which have no role letter, by their Sentinel events. */
+function findLegacySentinels(lines: readonly LocatedLine[]): ReadonlySet<string> {
   const found = new Set<string>();
-  for (const { file, line } of placed) {
+  for (const { file, line } of lines) {
     if (line.role !== '?') continue;
     if (/^([+-](monitor|sdown|odown|slave|sentinel)|Sentinel runid is) /.test(line.text))
       found.add(file + line.origin);
@@ -120,29 +126,33 @@ function oldSentinels(placed: readonly Placed[]): ReadonlySet<string> {
   return found;
 }
 
-function readLine(reading: Reading, { file, number, line }: Placed, old: ReadonlySet<string>): void {
-  const isSentinel = line.role === 'X' || (line.role === '?' && old.has(file + line.origin));
-  const draft = draftOf(reading, file, line.origin, isSentinel ? 'sentinel' : 'server');
-  const { source } = draft;
-  const localMs = dated(draft, line);
-  noteClock(draft, localMs, number);
+function readLine(
+  state: ParseState,
+  { file, number, line }: LocatedLine,
+  legacySentinels: ReadonlySet<string>,
+): void {
+  const isSentinel = line.role === 'X' || (line.role === '?' && legacySentinels.has(file + line.origin));
+  const sourceState = sourceStateOf(state, file, line.origin, isSentinel ? 'sentinel' : 'server');
+  const { source } = sourceState;
+  const localMs = localTimeMs(sourceState, line);
+  recordClockJump(sourceState, localMs, number);
   if (line.originMs !== null) {
     source.zoneMin ??= Math.round((localMs - line.originMs) / 900_000) * 15;
   }
-  noteIdentity(source, line, localMs);
+  recordIdentity(source, line, localMs);
   const event = isSentinel ? readSentinelLine(line.text) : readServerLine(line);
   if (event === null) {
-    reading.strange.push(strangeLine(file, number, line.text));
+    state.strange.push(unrecognisedLine(file, number, line.text));
     return;
   }
   source.recognised++;
-  if (event === 'quiet') reading.quiet++;
+  if (event === 'quiet') state.quiet++;
   else source.events.push({ ...event, localMs, mark: line.mark, line: number });
 }
 
-function draftOf(reading: Reading, file: string, origin: string, kind: Source['kind']): Draft {
+function sourceStateOf(state: ParseState, file: string, origin: string, kind: Source['kind']): SourceState {
   const key = `${file}\0${origin}\0${kind}`;
-  const known = reading.sources.get(key);
+  const known = state.sources.get(key);
   if (known !== undefined) return known;
   const source: Source = {
     file,
@@ -157,28 +167,28 @@ function draftOf(reading: Reading, file: string, origin: string, kind: Source['k
     version: '',
     clockWentBack: null,
   };
-  const draft: Draft = { source, year: reading.year, month: -1, lastMs: Number.NEGATIVE_INFINITY };
-  reading.sources.set(key, draft);
-  return draft;
+  const sourceState: SourceState = { source, year: state.year, month: -1, lastMs: Number.NEGATIVE_INFINITY };
+  state.sources.set(key, sourceState);
+  return sourceState;
 }
 
-/** Without a year, December is followed by January of the next. */
-function dated(draft: Draft, { stamp }: LogLine): number {
+/** A line's local time in ms. For timestamps without a year, January after December starts the next year. */
+function localTimeMs(sourceState: SourceState, { stamp }: LogLine): number {
   if (stamp.year !== null) return stampMs(stamp, stamp.year);
-  if (draft.month === 11 && stamp.month === 0) draft.year++;
-  draft.month = stamp.month;
-  return stampMs(stamp, draft.year);
+  if (sourceState.month === 11 && stamp.month === 0) sourceState.year++;
+  sourceState.month = stamp.month;
+  return stampMs(stamp, sourceState.year);
 }
 
-const BACKWARDS_MS = 100;
+const CLOCK_JUMP_THRESHOLD_MS = 100;
 
-function noteClock(draft: Draft, localMs: number, line: number): void {
-  const byMs = draft.lastMs - localMs;
-  if (byMs > BACKWARDS_MS) draft.source.clockWentBack ??= { line, byMs };
-  draft.lastMs = localMs;
+function recordClockJump(sourceState: SourceState, localMs: number, line: number): void {
+  const byMs = sourceState.lastMs - localMs;
+  if (byMs > CLOCK_JUMP_THRESHOLD_MS) sourceState.source.clockWentBack ??= { line, byMs };
+  sourceState.lastMs = localMs;
 }
 
-function noteIdentity(source: Source, { role, text }: LogLine, localMs: number): void {
+function recordIdentity(source: Source, { role, text }: LogLine, localMs: number): void {
   if ((role === 'M' || role === 'S') && source.roles.at(-1)?.role !== role) {
     source.roles.push({ role, fromMs: localMs });
   }
@@ -190,12 +200,12 @@ function noteIdentity(source: Source, { role, text }: LogLine, localMs: number):
   if (address !== null && !source.ownAddresses.includes(address)) source.ownAddresses.push(address);
 }
 
-/** The name before the lines, else the file's without its ending. */
+/** A log's label: the name in its lines' prefix, otherwise the file name without the extension. */
 export function sourceLabel(source: Source): string {
   return source.origin === '' ? basename(source.file).replace(/\.(log|txt|out)$/i, '') : source.origin;
 }
 
-/** Every key by which a person may mean this source. */
+/** All keys by which the user can refer to this log. */
 export function sourceKeys(source: Source): string[] {
   if (source.origin !== '') return [source.origin];
   return [source.file, basename(source.file), sourceLabel(source)];

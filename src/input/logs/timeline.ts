@@ -1,28 +1,28 @@
-/** All events of all logs on one clock. */
+/** Merges the events of all logs onto one clock. */
 import type { Source, SourceEvent } from './sources.ts';
 
-/** An event at its instant: milliseconds of the Unix epoch where the zone is known, else as if it were UTC. */
+/** An event with its time in Unix ms. If the time zone is unknown, local time is treated as UTC. */
 export interface Entry extends SourceEvent {
   readonly source: Source;
   readonly atMs: number;
 }
 
 export interface ClockOptions {
-  /** Minutes east of Greenwich of logs that do not tell; null when not given. */
+  /** The UTC offset in minutes for logs that do not reveal theirs. Null if not given. */
   readonly zoneMin: number | null;
-  /** What is added to the times of a source. */
+  /** The correction to add to a log's timestamps. */
   readonly offsetMs: (source: Source) => number;
 }
 
 export interface Timeline {
   readonly entries: readonly Entry[];
-  /** The zone in which times are shown, in minutes. */
+  /** The UTC offset in which times are displayed, in minutes. */
   readonly zoneMin: number;
-  /** True when the zone is given, or was read from the logs. */
+  /** Whether the time zone was given or detected from the logs. */
   readonly zoneKnown: boolean;
 }
 
-/** In the order of time; at one time in the order of the files, and within a file as it stands there. */
+/** Sorts all events by time. Ties keep the order of the files, and of the lines within a file. */
 export function timelineOf(sources: readonly Source[], clock: ClockOptions): Timeline {
   const detected = [...new Set(sources.flatMap(({ zoneMin }) => (zoneMin === null ? [] : [zoneMin])))];
   const common = clock.zoneMin ?? (detected.length === 1 ? detected[0]! : null);

@@ -1,4 +1,4 @@
-/** Which part of the logs a document tells, and what its time zero is. Times are milliseconds, not yet relative. */
+/** Selects the time window of the logs to import, and its time zero. All times are absolute, in ms. */
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
 import { inForce } from '../../domain/document/states.ts';
@@ -6,50 +6,54 @@ import { downSince } from '../../domain/metrics/phases.ts';
 
 export interface Window {
   readonly zeroMs: number;
-  /** Why this is time zero, for people. */
+  /** A human-readable reason for the choice of time zero. */
   readonly zeroReason: string;
   readonly fromMs: number;
-  /** Not included. */
+  /** The exclusive end of the window. */
   readonly toMs: number;
 }
 
-/** What a person asked for; times as in the events. */
+/** The window that the user requested, with times on the same clock as the events. */
 export interface WindowWishes {
   readonly zeroMs: number | null;
   readonly from: Edge | null;
   readonly to: Edge | null;
-  /** From 1. */
+  /** The 1-based number of the failover to import. Null for all. */
   readonly failover: number | null;
 }
 
-/** An instant, or a distance from time zero. */
+/** A window boundary: an absolute time, or an offset from time zero. */
 export type Edge = { readonly atMs: number } | { readonly afterZeroMs: number };
 
-/** What is told before the first `+sdown` of a chosen failover. */
+/** How much of the logs to include before the first `+sdown` of a selected failover. */
 const LEAD_MS = 10_000;
 
 export function windowOf(
   events: readonly RunEvent[],
   failovers: readonly RunFailover[],
-  wishes: WindowWishes,
+  request: WindowWishes,
 ): Window {
-  const episode = wishes.failover === null ? null : episodeOf(events, failovers, wishes.failover);
-  const zero = zeroOf(events, wishes, episode);
-  const edge = (wish: Edge | null) =>
-    wish === null ? null : 'atMs' in wish ? wish.atMs : zero.zeroMs + wish.afterZeroMs;
+  const span = request.failover === null ? null : failoverSpanOf(events, failovers, request.failover);
+  const zero = chooseTimeZero(events, request, span);
+  const boundaryMs = (boundary: Edge | null) =>
+    boundary === null ? null : 'atMs' in boundary ? boundary.atMs : zero.zeroMs + boundary.afterZeroMs;
   return {
     ...zero,
-    fromMs: edge(wishes.from) ?? episode?.fromMs ?? Number.NEGATIVE_INFINITY,
-    toMs: edge(wishes.to) ?? episode?.toMs ?? Number.POSITIVE_INFINITY,
+    fromMs: boundaryMs(request.from) ?? span?.fromMs ?? Number.NEGATIVE_INFINITY,
+    toMs: boundaryMs(request.to) ?? span?.toMs ?? Number.POSITIVE_INFINITY,
   };
 }
 
-type Zero = Pick<Window, 'zeroMs' | 'zeroReason'>;
+type TimeZero = Pick<Window, 'zeroMs' | 'zeroReason'>;
 
-function zeroOf(events: readonly RunEvent[], wishes: WindowWishes, episode: Episode | null): Zero {
-  if (wishes.zeroMs !== null) return { zeroMs: wishes.zeroMs, zeroReason: 'as given' };
-  if (episode !== null) return { zeroMs: episode.startMs, zeroReason: episode.startReason };
-  const { from } = wishes;
+function chooseTimeZero(
+  events: readonly RunEvent[],
+  request: WindowWishes,
+  span: FailoverSpan | null,
+): TimeZero {
+  if (request.zeroMs !== null) return { zeroMs: request.zeroMs, zeroReason: 'as given' };
+  if (span !== null) return { zeroMs: span.startMs, zeroReason: span.startReason };
+  const { from } = request;
   const fromMs = from !== null && 'atMs' in from ? from.atMs : Number.NEGATIVE_INFINITY;
   const later = events.filter(({ t }) => t >= fromMs);
   const down = later.find(isMasterDown);
@@ -62,15 +66,22 @@ function isMasterDown({ event, message }: RunEvent): boolean {
   return event === '+sdown' && parseInstance(message).type === 'master';
 }
 
-interface Episode {
+interface FailoverSpan {
   readonly startMs: number;
   readonly startReason: string;
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** From a little before the first `+sdown` that led to the attempt until the next attempt, or the `+sdown` that leads to it. */
-function episodeOf(events: readonly RunEvent[], failovers: readonly RunFailover[], number: number): Episode {
+/**
+ * The span of one failover: from shortly before its first `+sdown` until the next attempt, or until the
+ * `+sdown` that leads to that attempt.
+ */
+function failoverSpanOf(
+  events: readonly RunEvent[],
+  failovers: readonly RunFailover[],
+  number: number,
+): FailoverSpan {
   const failover = failovers[number - 1]!;
   const downMs = downSince(failover, events);
   const startMs = downMs ?? failover.tryAt;
@@ -89,7 +100,10 @@ function episodeOf(events: readonly RunEvent[], failovers: readonly RunFailover[
   };
 }
 
-/** The events of the window; before them those that were still in force when it begins, at their own times. */
+/**
+ * The events in the window, preceded by earlier events whose state still holds when it begins, at their
+ * original times.
+ */
 export function eventsIn(events: readonly RunEvent[], { fromMs, toMs }: Window): RunEvent[] {
   const before = events.filter(({ t }) => t < fromMs);
   return [...inForce(before), ...events.filter(({ t }) => t >= fromMs && t < toMs)];

@@ -5,7 +5,7 @@ import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
 import { type Problems, startOf } from '../../../src/util/parsing/problems.ts';
 
-function viewOf(files: Readonly<Record<string, string>>): FileView {
+function fileViewOf(files: Readonly<Record<string, string>>): FileView {
   return {
     open: (path) =>
       path in files ? { file: path, text: files[path]! } : { error: 'No such file or directory', hint: '' },
@@ -13,20 +13,20 @@ function viewOf(files: Readonly<Record<string, string>>): FileView {
   };
 }
 
-function redis(text: string) {
+function parseRedisConf(text: string) {
   const problems: Problems = [];
   const config = defaultRedisConfig();
   applyRedisLines(config, parseLines(text, 'redis.conf', problems), problems);
   return { config, problems };
 }
 
-function sentinel(...lines: string[]) {
+function parseSentinelConf(...lines: string[]) {
   const problems: Problems = [];
   const { config } = readSentinelLines(parseLines(lines.join('\n'), 'sentinel.conf', problems), problems);
   return { config, messages: problems.map(({ message }) => message) };
 }
 
-describe('the syntax of a file', () => {
+describe('configuration file syntax', () => {
   test('R-CONF-1: blank lines and comments are skipped, lines are trimmed', () => {
     const lines = parseLines('# a\n\n \t port 1 \r\n#b', 'f', []);
     expect(lines.map(({ text, at }) => [text, at.line, at.column])).toEqual([['port 1', 3, 4]]);
@@ -41,8 +41,8 @@ describe('the syntax of a file', () => {
     expect(splitWords(text)?.map((word) => word.text)).toEqual(words);
   });
 
-  test('R-CONF-5: included lines stand in place of the include line', () => {
-    const files = viewOf({ main: 'port 1\ninclude sub\nport 3', sub: 'port 2' });
+  test('R-CONF-5: included lines replace the include line', () => {
+    const files = fileViewOf({ main: 'port 1\ninclude sub\nport 3', sub: 'port 2' });
     const lines = readLines('main', startOf('x'), files, []);
     expect(lines.map(({ text, at }) => `${at.file} ${text}`)).toEqual([
       'main port 1',
@@ -53,14 +53,14 @@ describe('the syntax of a file', () => {
 
   test('R-CONF-5: a pattern without matches is ignored', () => {
     const problems: Problems = [];
-    expect(readLines('main', startOf('x'), viewOf({ main: 'include zz*' }), problems)).toEqual([]);
+    expect(readLines('main', startOf('x'), fileViewOf({ main: 'include zz*' }), problems)).toEqual([]);
     expect(problems).toEqual([]);
   });
 });
 
 describe('redis.conf', () => {
-  test('R-CONF-4: the last line wins, save lines add up after dropping the defaults', () => {
-    const { config } = redis('port 1\nport 2\nsave 900 1\nsave 300 10\n');
+  test('R-CONF-4: the last line wins; save lines replace the defaults and accumulate', () => {
+    const { config } = parseRedisConf('port 1\nport 2\nsave 900 1\nsave 300 10\n');
     expect(config.port).toBe(2);
     expect(config.save).toEqual([
       { seconds: 900, changes: 1 },
@@ -68,19 +68,21 @@ describe('redis.conf', () => {
     ]);
   });
 
-  test('R-CONF-4: an empty save clears what came before', () => {
-    expect(redis('save 900 1\nsave ""\nsave 60 5\n').config.save).toEqual([{ seconds: 60, changes: 5 }]);
+  test('R-CONF-4: an empty save clears earlier save points', () => {
+    expect(parseRedisConf('save 900 1\nsave ""\nsave 60 5\n').config.save).toEqual([
+      { seconds: 60, changes: 5 },
+    ]);
   });
 
   test('R-CONF-8: replicaof is refused in cluster mode', () => {
-    const { problems } = redis('replicaof a 1\ncluster-enabled yes\n');
+    const { problems } = parseRedisConf('replicaof a 1\ncluster-enabled yes\n');
     expect(problems[0]?.message).toContain('replicaof directive not allowed in cluster mode');
   });
 });
 
 describe('sentinel.conf', () => {
-  test('S-CONF-1, R-CONF-10: lines may stand before what they need', () => {
-    const { config, messages } = sentinel(
+  test('S-CONF-1, R-CONF-10: a directive may precede the lines that it depends on', () => {
+    const { config, messages } = parseSentinelConf(
       'SENTINEL Down-After-Milliseconds m 5000',
       'sentinel monitor m r1 6379 2',
       'sentinel resolve-hostnames yes',
@@ -94,14 +96,17 @@ describe('sentinel.conf', () => {
     });
   });
 
-  test('S-CONF-2: numbers are read as atoi does', () => {
-    const { config } = sentinel('sentinel monitor m 10.0.0.1 6379x 2y', 'sentinel parallel-syncs m none');
+  test('S-CONF-2: numbers are parsed like atoi', () => {
+    const { config } = parseSentinelConf(
+      'sentinel monitor m 10.0.0.1 6379x 2y',
+      'sentinel parallel-syncs m none',
+    );
     expect(config.masters[0]).toMatchObject({ port: 6379, quorum: 2, parallelSyncs: 0 });
   });
 
-  test('S-CONF-2: the lines that Sentinel wrote itself are read back', () => {
+  test('S-CONF-2: lines written by a Sentinel rewrite are parsed', () => {
     const id = 'a'.repeat(40);
-    const { config, messages } = sentinel(
+    const { config, messages } = parseSentinelConf(
       `sentinel myid ${id}`,
       'sentinel current-epoch 3',
       'sentinel monitor m 10.0.0.1 6379 2',
@@ -121,8 +126,11 @@ describe('sentinel.conf', () => {
     });
   });
 
-  test('S-CONF-4: ordinary lines apply, and the port defaults to 26379', () => {
-    expect(sentinel('port 5000', 'requirepass x').config).toMatchObject({ port: 5_000, requirepass: 'x' });
-    expect(sentinel().config.port).toBe(26_379);
+  test('S-CONF-4: redis.conf directives apply, and the port defaults to 26379', () => {
+    expect(parseSentinelConf('port 5000', 'requirepass x').config).toMatchObject({
+      port: 5_000,
+      requirepass: 'x',
+    });
+    expect(parseSentinelConf().config.port).toBe(26_379);
   });
 });

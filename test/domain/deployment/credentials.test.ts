@@ -8,12 +8,12 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 
 const SENTINEL = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 2'];
 
-/** 1 master with these lines, its replica, and 3 sentinels. */
+/** A deployment of 1 master and 1 replica configured with `lines`, and 3 Sentinels. */
 function deploymentOf(lines: readonly string[], sentinel: readonly string[] = []) {
-  const own = [...SENTINEL, 'sentinel down-after-milliseconds m 5000', ...sentinel];
+  const sentinelLines = [...SENTINEL, 'sentinel down-after-milliseconds m 5000', ...sentinel];
   const topology = {
     redis: { r1: lines, r2: ['replicaof r1 6379', ...lines] },
-    sentinels: { s1: own, s2: own, s3: own },
+    sentinels: { s1: sentinelLines, s2: sentinelLines, s3: sentinelLines },
   };
   const text = JSON.stringify({ name: 'x', topology, timeline: [], duration: '1s' });
   return parseScenario(text, 'x.yaml').deployment;
@@ -21,7 +21,7 @@ function deploymentOf(lines: readonly string[], sentinel: readonly string[] = []
 
 const digest = createHash('sha256').update('secret').digest('hex');
 const REPLICATION = ['user copy on >pw +psync +replconf', 'masteruser copy', 'masterauth pw'];
-const WATCHMAN = 'user watch on >pw allchannels +@all -@write';
+const SENTINEL_USER = 'user watch on >pw allchannels +@all -@write';
 
 test.each([
   [[], { user: null, password: null }],
@@ -37,31 +37,31 @@ test.each([
   expect(applicationAt(deploymentOf(lines).redis[0]!.config)).toEqual(expected);
 });
 
-test('an operator is whoever may do the most', () => {
+test('an operator logs in as the user with the most administrative commands', () => {
   const lines = ['user default off', 'user app on >a ~* +@write', 'user root on >r ~* &* +@all'];
   const { redis, sentinels } = deploymentOf(lines, ['requirepass s']);
   expect(operatorAt(redis[0]!)).toEqual({ user: 'root', password: 'r' });
   expect(operatorAt(sentinels[0]!)).toEqual({ user: null, password: 's' });
 });
 
-test('who asks a Sentinel for the master needs no keys there', () => {
+test('a client that asks a Sentinel for the master needs no key permissions', () => {
   const lines = ['user default off', 'user ask on >a +sentinel|get-master-addr-by-name'];
   expect(askerAt(deploymentOf([], lines).sentinels[0]!.config)).toEqual({ user: 'ask', password: 'a' });
 });
 
-test('1 master, 1 replica, 3 sentinels, passwords as SHA-256: the built-in test writes and reads as the application', () => {
+test('1 master, 1 replica, 3 Sentinels with SHA-256 passwords: the built-in failover test passes as the application user', () => {
   const lines = [
     'user default off',
     `user app on #${digest} ~cal:* +@all -@dangerous`,
     ...REPLICATION,
-    WATCHMAN,
+    SENTINEL_USER,
   ];
   const deployment = deploymentOf(lines, ['sentinel auth-user m watch', 'sentinel auth-pass m pw']);
   const run = simulate({ scenario: failoverTest(deployment), isDeployment: true, path: '' }, 1);
   expect(run.tests.flatMap(({ steps }) => steps).map(({ verdict }) => verdict)).not.toContain(false);
 });
 
-test('SHA-256 of texts of any length', () => {
+test('sha256 matches node:crypto for inputs of various lengths', () => {
   for (const length of [0, 1, 55, 56, 63, 64, 65, 119, 120, 1000]) {
     const text = 'ü'.repeat(length);
     expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));

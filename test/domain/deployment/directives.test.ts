@@ -8,7 +8,7 @@ import {
   setDirective,
 } from '../../../models/redis/directives.ts';
 
-function set(line: string) {
+function applyLine(line: string) {
   const config = defaultRedisConfig();
   const [name, ...args] = line.split(' ');
   return { error: setDirective(config, name!, args), config };
@@ -21,22 +21,22 @@ describe('setDirective', () => {
     ['maxmemory 10b', 10],
     ['maxmemory 7k', 7_000],
   ])('R-CONF-6: %s is %d bytes', (line, bytes) => {
-    expect(set(line).config.maxmemoryBytes).toBe(bytes);
+    expect(applyLine(line).config.maxmemoryBytes).toBe(bytes);
   });
 
-  test('R-CONF-2: directive and words are case-insensitive', () => {
-    expect(set('AppendOnly YES').config.appendonly).toBe(true);
-    expect(set('appendfsync ALWAYS').config.appendfsync).toBe('always');
+  test('R-CONF-2: directive names and keyword values are case-insensitive', () => {
+    expect(applyLine('AppendOnly YES').config.appendonly).toBe(true);
+    expect(applyLine('appendfsync ALWAYS').config.appendfsync).toBe('always');
   });
 
-  test('old names set the same fields', () => {
-    expect(set('slave-priority 0').config.replicaPriority).toBe(0);
-    expect(set('min-slaves-to-write 2').config.minReplicasToWrite).toBe(2);
-    expect(set('slaveof r1 6379').config.replicaof).toEqual({ host: 'r1', port: 6379 });
-    expect(set('replicaof NO ONE').config.replicaof).toBeNull();
+  test('legacy slave names set the same fields', () => {
+    expect(applyLine('slave-priority 0').config.replicaPriority).toBe(0);
+    expect(applyLine('min-slaves-to-write 2').config.minReplicasToWrite).toBe(2);
+    expect(applyLine('slaveof r1 6379').config.replicaof).toEqual({ host: 'r1', port: 6379 });
+    expect(applyLine('replicaof NO ONE').config.replicaof).toBeNull();
   });
 
-  test('R-CONF-3: one text with blanks is split for a directive of several values', () => {
+  test('R-CONF-3: a single argument with spaces is split for a multi-value directive', () => {
     const config = defaultRedisConfig();
     expect(setDirective(config, 'save', ['900 1 300 10'])).toBeNull();
     expect(config.save).toEqual([
@@ -47,8 +47,8 @@ describe('setDirective', () => {
     expect(config.save).toEqual([]);
   });
 
-  test('R-CONF-4: client-output-buffer-limit is set class by class', () => {
-    const { config } = set('client-output-buffer-limit slave 1mb 512kb 30');
+  test('R-CONF-4: client-output-buffer-limit sets each client class separately', () => {
+    const { config } = applyLine('client-output-buffer-limit slave 1mb 512kb 30');
     expect(config.outputBufferLimits.replica).toEqual({
       hardBytes: 1_048_576,
       softBytes: 524_288,
@@ -57,38 +57,42 @@ describe('setDirective', () => {
     expect(config.outputBufferLimits.pubsub).toEqual(defaultRedisConfig().outputBufferLimits.pubsub);
   });
 
-  test('hz counts as 1 to 500, whatever a file says (R-CLK-2)', () => {
-    expect([set('hz 0').config.hz, set('hz 100').config.hz, set('hz 999').config.hz]).toEqual([1, 100, 500]);
+  test('hz is clamped to the range 1 to 500 (R-CLK-2)', () => {
+    expect([
+      applyLine('hz 0').config.hz,
+      applyLine('hz 100').config.hz,
+      applyLine('hz 999').config.hz,
+    ]).toEqual([1, 100, 500]);
   });
 
-  test('percentiles are numbers from 0 to 100, or none', () => {
-    const shown = (text: string) => {
+  test('latency percentiles must be numbers from 0 to 100, or empty', () => {
+    const setAndGet = (text: string) => {
       const config = defaultRedisConfig();
       return (
         setDirective(config, 'latency-tracking-info-percentiles', [text]) ??
         getDirectives(config, 'latency-tracking-info-percentiles')[0]![1]
       );
     };
-    expect([shown('0 99.90 100'), shown('')]).toEqual(['0 99.9 100', '']);
-    expect(shown('50 x')).toBe('Invalid latency-tracking-info-percentiles parameters');
-    expect(shown('50 101')).toBe(
+    expect([setAndGet('0 99.90 100'), setAndGet('')]).toEqual(['0 99.9 100', '']);
+    expect(setAndGet('50 x')).toBe('Invalid latency-tracking-info-percentiles parameters');
+    expect(setAndGet('50 101')).toBe(
       'latency-tracking-info-percentiles parameters should sit between [0.0,100.0]',
     );
   });
 
-  test('a refused value leaves the configuration as it was', () => {
-    const { error, config } = set('repl-timeout 0');
+  test('a rejected value leaves the configuration unchanged', () => {
+    const { error, config } = applyLine('repl-timeout 0');
     expect(error).toBe('argument must be between 1 and 2147483647 inclusive');
     expect(config).toEqual(defaultRedisConfig());
   });
 
-  test('a directive without effect is checked and remembered', () => {
-    expect(set('io-threads 4').config.unmodelled).toEqual({ 'io-threads': '4' });
-    expect(set('io-threads 500').error).toBe('argument must be between 1 and 128 inclusive');
+  test('an unmodelled directive is validated and stored', () => {
+    expect(applyLine('io-threads 4').config.unmodelled).toEqual({ 'io-threads': '4' });
+    expect(applyLine('io-threads 500').error).toBe('argument must be between 1 and 128 inclusive');
   });
 
-  test('rename-command lines add up', () => {
-    const { config } = set('rename-command config x');
+  test('rename-command lines accumulate', () => {
+    const { config } = applyLine('rename-command config x');
     setDirective(config, 'rename-command', ['DEBUG', '']);
     expect(config.renamedCommands).toEqual([
       ['config', 'x'],
@@ -98,7 +102,7 @@ describe('setDirective', () => {
 });
 
 describe('getDirectives', () => {
-  test('a glob gives names and aliases with the values in force', () => {
+  test('a glob returns matching names and aliases with their current values', () => {
     const config = defaultRedisConfig();
     expect(getDirectives(config, 'min-replicas-*')).toEqual([
       ['min-replicas-to-write', '0'],
@@ -109,18 +113,18 @@ describe('getDirectives', () => {
     expect(getDirectives(config, 'no-such')).toEqual([]);
   });
 
-  test('hidden directives answer to their full name only', () => {
+  test('hidden directives match only their exact name', () => {
     const config = defaultRedisConfig();
     expect(getDirectives(config, 'key-load-*')).toEqual([]);
     expect(getDirectives(config, 'key-load-delay')).toEqual([['key-load-delay', '0']]);
   });
 
-  test('a replica shows its master, a master nothing', () => {
-    expect(getDirectives(set('replicaof r1 6379').config, 'slaveof')).toEqual([['slaveof', 'r1 6379']]);
+  test('replicaof shows the master on a replica and is empty on a master', () => {
+    expect(getDirectives(applyLine('replicaof r1 6379').config, 'slaveof')).toEqual([['slaveof', 'r1 6379']]);
     expect(getDirectives(defaultRedisConfig(), 'replicaof')).toEqual([['replicaof', '']]);
   });
 
-  test('every value that is shown is accepted again', () => {
+  test('every returned value is accepted by setDirective', () => {
     const config = defaultRedisConfig();
     for (const [name, value] of getDirectives(config, '*')) {
       if (value === '') continue;
@@ -141,15 +145,15 @@ test.each([
   ['save', ''],
   ['latency-tracking-info-percentiles', ''],
   ['no-such', ''],
-])('%s wants %s', (name, words) => {
-  expect(describeDirective(name)).toBe(words);
+])('describeDirective: %s expects %s', (name, description) => {
+  expect(describeDirective(name)).toBe(description);
 });
 
-test('every name is listed once', () => {
+test('directiveNames has no duplicates', () => {
   expect(new Set(directiveNames()).size).toBe(directiveNames().length);
 });
 
-describe('what only a file may hold', () => {
+describe('directives specific to configuration files', () => {
   const BAD = 'Bad directive or wrong number of arguments';
 
   test.each([
@@ -168,17 +172,17 @@ describe('what only a file may hold', () => {
     ['no-such 1', BAD],
     ['sentinel monitor m 127.0.0.1 6379 1', 'sentinel directive while not in sentinel mode'],
   ])('%s: %s (R-CONF-3, R-CONF-8)', (line, refusal) => {
-    expect(set(line).error).toBe(refusal);
+    expect(applyLine(line).error).toBe(refusal);
   });
 
-  test('a deprecated directive changes nothing, and has a name of its own', () => {
-    expect(set('Lua-Replicate-Commands yes').config).toEqual(defaultRedisConfig());
+  test('a deprecated directive has no effect but is a known name', () => {
+    expect(applyLine('Lua-Replicate-Commands yes').config).toEqual(defaultRedisConfig());
     expect(canonicalDirective('Lua-Replicate-Commands')).toBe('lua-replicate-commands');
     expect(directiveNames()).toContain('lua-replicate-commands');
   });
 });
 
-test('a clone shares nothing that can change', () => {
+test('cloneRedisConfig shares no mutable state with the original', () => {
   const config = defaultRedisConfig();
   const clone = cloneRedisConfig(config);
   setDirective(clone, 'rename-command', ['GET', 'b']);

@@ -4,7 +4,7 @@ import { type FileView, readLines } from '../../../src/domain/deployment/confFil
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { startOf } from '../../../src/util/parsing/problems.ts';
 
-function read(files: Readonly<Record<string, string>>) {
+function loadConfig(files: Readonly<Record<string, string>>) {
   const view: FileView = {
     open: (path) => {
       const text = files[path];
@@ -16,17 +16,17 @@ function read(files: Readonly<Record<string, string>>) {
   const problems: Parameters<typeof applyRedisLines>[2] = [];
   const config = defaultRedisConfig();
   applyRedisLines(config, readLines('/redis.conf', startOf('compose.yml'), view, problems), problems);
-  const told = problems.map(({ at, message }) => `${at.file}:${at.line}:${at.column} ${message}`);
-  return { config, told, names: config.users.map(({ name }) => name) };
+  const messages = problems.map(({ at, message }) => `${at.file}:${at.line}:${at.column} ${message}`);
+  return { config, messages, names: config.users.map(({ name }) => name) };
 }
 
-const conf = (...lines: string[]) => read({ '/redis.conf': lines.join('\n') });
+const conf = (...lines: string[]) => loadConfig({ '/redis.conf': lines.join('\n') });
 
 describe('user lines', () => {
-  test('give the users of the server, in their order', () => {
-    const { names, told } = conf('user default off', 'user app on >pw ~cal:* +@all -@dangerous');
+  test('define the users of the server in order', () => {
+    const { names, messages } = conf('user default off', 'user app on >pw ~cal:* +@all -@dangerous');
     expect(names).toEqual(['default', 'app']);
-    expect(told).toEqual([]);
+    expect(messages).toEqual([]);
   });
 
   test.each([
@@ -41,44 +41,44 @@ describe('user lines', () => {
     ['user x on &* &foo', 14, "Error in user declaration 'on': Adding a pattern after the *"],
     ['user x on %X~a', 11, "Error in user declaration 'x': Syntax error"],
     ['user', 1, 'Bad directive or wrong number of arguments'],
-  ])('%s is refused as Redis 7.0.15 refuses it', (line, column, error) => {
-    const { told } = conf(line);
-    expect(told).toHaveLength(1);
-    expect(told[0]).toContain(`host/redis.conf:1:${column} Redis refuses the line: '${error}`);
+  ])('%s is rejected with the message of Redis 7.0.15', (line, column, error) => {
+    const { messages } = conf(line);
+    expect(messages).toHaveLength(1);
+    expect(messages[0]).toContain(`host/redis.conf:1:${column} Redis refuses the line: '${error}`);
   });
 
-  test('a user has one line', () => {
-    expect(conf('user x on', 'user x off').told).toEqual([
+  test('reject a second declaration of the same user', () => {
+    expect(conf('user x on', 'user x off').messages).toEqual([
       "host/redis.conf:2:6 Redis refuses the line: 'Error in user declaration 'x': Duplicate user found. A user can only be defined once in config files'",
     ]);
   });
 });
 
 describe('an ACL file', () => {
-  test('is found from the folder that dir names; requirepass says nothing beside it', () => {
-    const { names, told, config } = read({
+  test('is resolved relative to dir, and requirepass is ignored', () => {
+    const { names, messages, config } = loadConfig({
       '/redis.conf': 'requirepass pw\naclfile users.acl\ndir /data',
       '/data/users.acl': '\nuser  app   on >pw ~* +@all\n',
     });
-    expect(told).toEqual([]);
+    expect(messages).toEqual([]);
     expect(names).toEqual(['app', 'default']);
     expect(config.users[1]!.isOpen).toBe(true);
   });
 
-  test('has neither comments nor users twice; its errors stand at its own lines', () => {
+  test('rejects comments and duplicate users, and reports errors at its own lines', () => {
     const users = '# ours\nuser a on\nuser a off\nuser b on +bogus';
-    const { told } = read({ '/redis.conf': 'aclfile /users.acl', '/users.acl': users });
-    expect(told).toEqual([
+    const { messages } = loadConfig({ '/redis.conf': 'aclfile /users.acl', '/users.acl': users });
+    expect(messages).toEqual([
       "host/users.acl:1:1 Redis refuses the line: '/users.acl:1 should start with user keyword followed by the username.'",
       "host/users.acl:3:6 Redis refuses the line: 'WARNING: Duplicate user 'a' found on line 3'",
       "host/users.acl:4:11 Redis refuses the line: '/users.acl:4: Error in applying operation '+bogus': Unknown command or category name in ACL'",
     ]);
   });
 
-  test('that is missing, or beside user lines, keeps Redis from starting', () => {
-    expect(conf('aclfile /none.acl').told).toEqual([
+  test('prevents startup if it is missing or combined with user lines', () => {
+    expect(conf('aclfile /none.acl').messages).toEqual([
       "host/redis.conf:1:9 Redis does not start: 'Error loading ACLs, opening file '/none.acl': No such file or directory'",
     ]);
-    expect(conf('aclfile /none.acl', 'user a on').told[0]).toContain('host/redis.conf:2:1');
+    expect(conf('aclfile /none.acl', 'user a on').messages[0]).toContain('host/redis.conf:2:1');
   });
 });

@@ -1,4 +1,4 @@
-/** Start scripts that ask the servers of other containers. */
+/** Tests start scripts that query the servers of other containers. */
 import { expect, test } from 'vitest';
 import type { Container, Site, Start } from '../../../src/input/docker/container.ts';
 import { readFile } from '../../../src/input/docker/files.ts';
@@ -7,18 +7,20 @@ import { imageNamed } from '../../../src/input/docker/knownImages.ts';
 import { startContainers } from '../../../src/input/docker/start.ts';
 import { ALONE } from './site.ts';
 
-/** Name → its script, or more about it. They get addresses in their order. */
-type Given = Readonly<Record<string, string | ({ readonly script: string } & Partial<Site>)>>;
+/**
+ * Maps a container name to its script, optionally with placement overrides. Addresses are assigned in order.
+ */
+type ScriptsByName = Readonly<Record<string, string | ({ readonly script: string } & Partial<Site>)>>;
 
-function startAll(given: Given): Readonly<Record<string, Start>> {
-  const names = Object.keys(given);
-  const addresses = new Map(names.map((name, at) => [name, [`172.18.0.${at + 2}`]]));
+function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
+  const names = Object.keys(scripts);
+  const addresses = new Map(names.map((name, index) => [name, [`172.18.0.${index + 2}`]]));
   const containers = names.map((name): Container => {
-    const entry = given[name]!;
-    const { script, ...site } = typeof entry === 'string' ? { script: entry } : entry;
+    const entry = scripts[name]!;
+    const { script, ...overrides } = typeof entry === 'string' ? { script: entry } : entry;
     const [address] = addresses.get(name)!;
     return {
-      site: { ...ALONE, name, service: name, machine: name, addresses: [address!], ...site },
+      site: { ...ALONE, name, service: name, machine: name, addresses: [address!], ...overrides },
       hostname: name,
       address: address!,
       fullName: `lab-${name}-1.default`,
@@ -36,70 +38,70 @@ function startAll(given: Given): Readonly<Record<string, Start>> {
     };
   });
   const starts = startContainers(containers);
-  return Object.fromEntries(names.map((name, at) => [name, starts[at]!]));
+  return Object.fromEntries(names.map((name, index) => [name, starts[index]!]));
 }
 
-/** What a script has written to /told before its server started. */
-function told({ servers, failure }: Start): string {
+/** The text that a script wrote to /told before its server started. */
+function scriptOutput({ servers, failure }: Start): string {
   expect(failure).toBe(null);
   return readFile(servers[0]!.files, '/told').text;
 }
 
-const SENTINEL = `printf 'sentinel resolve-hostnames yes\\nsentinel monitor cache r1 6379 2\\n' > /s.conf; redis-sentinel /s.conf`;
-const ask = (question: string) => `redis-cli ${question} > /told 2>&1; redis-server`;
+const SENTINEL_SCRIPT = `printf 'sentinel resolve-hostnames yes\\nsentinel monitor cache r1 6379 2\\n' > /s.conf; redis-sentinel /s.conf`;
+const queryScript = (args: string) => `redis-cli ${args} > /told 2>&1; redis-server`;
 
-test('a master without replicas says so, and has one as soon as one follows it', () => {
+test('a master reports no replicas at first, and one after a replica has started', () => {
   const { early, late } = startAll({
     r1: 'redis-server',
-    early: ask('-h r1 role'),
+    early: queryScript('-h r1 role'),
     r2: 'sleep 5; redis-server --replicaof r1 6379',
-    late: `sleep 9; ${ask('-h r1 info replication | grep -E "role|connected_slaves" | tr -d "\\r"')}`,
+    late: `sleep 9; ${queryScript('-h r1 info replication | grep -E "role|connected_slaves" | tr -d "\\r"')}`,
   });
-  expect(told(early!)).toBe('master\n0\n\n');
-  expect(told(late!)).toBe('role:master\nconnected_slaves:1\n');
+  expect(scriptOutput(early!)).toBe('master\n0\n\n');
+  expect(scriptOutput(late!)).toBe('role:master\nconnected_slaves:1\n');
 });
 
-test('a Sentinel names its master by address, knows the others after a while, and no other master', () => {
-  const { who, nobody, quorum, early } = startAll({
+test('a Sentinel returns its master by address, discovers its peers after a delay, and returns nothing for an unknown master', () => {
+  const { known, unknown, quorum, early } = startAll({
     r1: 'redis-server',
-    s1: SENTINEL,
-    s2: SENTINEL,
-    who: ask('-h s1 -p 26379 sentinel get-master-addr-by-name cache'),
-    nobody: ask('-h s1 -p 26379 sentinel get-master-addr-by-name other'),
-    early: ask('-h s1 -p 26379 sentinel ckquorum cache'),
-    quorum: `sleep 4; ${ask('-h s1 -p 26379 sentinel ckquorum cache')}`,
+    s1: SENTINEL_SCRIPT,
+    s2: SENTINEL_SCRIPT,
+    known: queryScript('-h s1 -p 26379 sentinel get-master-addr-by-name cache'),
+    unknown: queryScript('-h s1 -p 26379 sentinel get-master-addr-by-name other'),
+    early: queryScript('-h s1 -p 26379 sentinel ckquorum cache'),
+    quorum: `sleep 4; ${queryScript('-h s1 -p 26379 sentinel ckquorum cache')}`,
   });
-  expect(told(who!)).toBe('172.18.0.2\n6379\n');
-  expect(told(nobody!)).toBe('\n');
-  expect(told(early!)).toMatch(/^NOQUORUM 1 usable/);
-  expect(told(quorum!)).toMatch(/^OK 2 usable/);
+  expect(scriptOutput(known!)).toBe('172.18.0.2\n6379\n');
+  expect(scriptOutput(unknown!)).toBe('\n');
+  expect(scriptOutput(early!)).toMatch(/^NOQUORUM 1 usable/);
+  expect(scriptOutput(quorum!)).toMatch(/^OK 2 usable/);
 });
 
-test('a server with a password answers nobody without it', () => {
+test('a server with a password rejects clients without the correct one', () => {
   const { none, wrong, right } = startAll({
     r1: 'redis-server --requirepass secret',
-    none: ask('-h r1 ping'),
-    wrong: ask('-h r1 -a other --no-auth-warning ping'),
-    right: ask('-h r1 -a secret --no-auth-warning ping'),
+    none: queryScript('-h r1 ping'),
+    wrong: queryScript('-h r1 -a other --no-auth-warning ping'),
+    right: queryScript('-h r1 -a secret --no-auth-warning ping'),
   });
-  expect(told(none!)).toBe('NOAUTH Authentication required.\n\n');
-  expect(told(wrong!)).toMatch(/AUTH failed: WRONGPASS/);
-  expect(told(right!)).toBe('PONG\n');
+  expect(scriptOutput(none!)).toBe('NOAUTH Authentication required.\n\n');
+  expect(scriptOutput(wrong!)).toMatch(/AUTH failed: WRONGPASS/);
+  expect(scriptOutput(right!)).toBe('PONG\n');
 });
 
-test('who starts later is not there yet', () => {
+test('a container that starts later cannot be resolved yet', () => {
   const { first, second } = startAll({
-    first: ask('-h second ping'),
+    first: queryScript('-h second ping'),
     second: {
       script: `nc -z first 6379 && echo open > /told; redis-server`,
       needs: [{ service: 'first', until: 'started' }],
     },
   });
-  expect(told(first!)).toBe('Could not connect to Redis at second:6379: Name or service not known\n');
-  expect(told(second!)).toBe('open\n');
+  expect(scriptOutput(first!)).toBe('Could not connect to Redis at second:6379: Name or service not known\n');
+  expect(scriptOutput(second!)).toBe('open\n');
 });
 
-test('Docker starts a container again that ended as nobody answered', () => {
+test('a restart policy restarts a container that exited because a server was unreachable', () => {
   const script = 'redis-cli -h r1 ping || exit 1; redis-server';
   const { again, once } = startAll({
     again: { script, isRestarted: true },
@@ -110,25 +112,25 @@ test('Docker starts a container again that ended as nobody answered', () => {
   expect(once!.failure).toMatchObject({ why: 'ended', status: 1, awaited: { host: 'r1', port: 6379 } });
 });
 
-test('what runs beside a server that it starts finds it', () => {
+test('a background job reaches the server that its own script starts', () => {
   const { r1 } = startAll({
     r1: '(until redis-cli ping; do sleep 1; done; echo up > /told) & exec redis-server',
   });
-  expect(told(r1!)).toBe('up\n');
+  expect(scriptOutput(r1!)).toBe('up\n');
 });
 
-test('a loop beside a server that never ends holds nobody up', () => {
+test('an endless background loop does not block the server from starting', () => {
   const { r1 } = startAll({
     r1: '(while true; do sleep 10; redis-cli ping > /told; done) & exec redis-server',
   });
-  expect(told(r1!)).toBe('PONG\n');
+  expect(scriptOutput(r1!)).toBe('PONG\n');
 });
 
-test('whose script heeds what a Sentinel says finds the new master at each start', () => {
+test('only a script that uses the reply of a Sentinel counts as finding the new master', () => {
   const master = '$(redis-cli -h s1 -p 26379 sentinel get-master-addr-by-name cache)';
   const { asks, waits } = startAll({
     r1: 'redis-server',
-    s1: SENTINEL,
+    s1: SENTINEL_SCRIPT,
     asks: `sleep 1; redis-server --replicaof ${master}`,
     waits: 'until redis-cli -h s1 -p 26379 ping; do sleep 1; done; redis-server --replicaof r1 6379',
   });

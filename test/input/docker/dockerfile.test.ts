@@ -7,13 +7,13 @@ import { buildImage } from '../../../src/input/docker/imageLayer.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { type Files, writeFiles } from '../../support/workspace.ts';
 
-interface Built {
+interface BuildResult {
   readonly image: Image | null;
   readonly problems: readonly Diagnostic[];
   readonly context: string;
 }
 
-function build(dockerfile: string, files: Files = {}, options: Partial<Build> = {}): Built {
+function build(dockerfile: string, files: Files = {}, options: Partial<Build> = {}): BuildResult {
   const context = writeFiles({ Dockerfile: dockerfile, ...files });
   const problems: Diagnostic[] = [];
   const image = readBuild(
@@ -31,8 +31,8 @@ function build(dockerfile: string, files: Files = {}, options: Partial<Build> = 
   return { image, problems, context };
 }
 
-/** Path in the image → path in the context, or the text of an inline file. */
-function filesIn({ image, context }: Built): Readonly<Record<string, string>> {
+/** Maps each file path in the image to its path in the build context, or to its text if it is inline. */
+function filesIn({ image, context }: BuildResult): Readonly<Record<string, string>> {
   const { layer } = buildImage(image!);
   const files = [...layer].flatMap(([path, entry]) =>
     entry.kind === 'file'
@@ -42,8 +42,8 @@ function filesIn({ image, context }: Built): Readonly<Record<string, string>> {
   return Object.fromEntries(files);
 }
 
-describe('the image that a Dockerfile makes', () => {
-  test('variables come from the build, then from their defaults; those before FROM are asked for by name', () => {
+describe('the image built from a Dockerfile', () => {
+  test('build arguments override ARG defaults, and an ARG before FROM must be redeclared', () => {
     const text = [
       'ARG TAG=6.2.1',
       // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of the Dockerfile
@@ -74,11 +74,11 @@ describe('the image that a Dockerfile makes', () => {
     ['ENTRYPOINT ["/start.sh"]', ['/start.sh'], []],
     ['CMD ["a"]\nENTRYPOINT ["/start.sh"]', ['/start.sh'], ['a']],
     ['ENTRYPOINT exec redis-server', ['/bin/sh', '-c', 'exec redis-server'], []],
-  ])('%j: an entry point drops the command of the base image alone', (text, entrypoint, command) => {
+  ])('%j: ENTRYPOINT resets only the CMD of the base image', (text, entrypoint, command) => {
     expect(build(`FROM redis:7\n${text}`).image).toMatchObject({ entrypoint, command });
   });
 
-  test('COPY puts files where Docker does: into a folder that is there, or named with a slash, else under the name', () => {
+  test('COPY copies into the target if it is an existing folder or ends in a slash, otherwise to that name', () => {
     const built = build(
       [
         'FROM redis:7',
@@ -108,7 +108,7 @@ describe('the image that a Dockerfile makes', () => {
     });
   });
 
-  test('the last stage counts, with what it takes from others; a target stops before it', () => {
+  test('the last stage is built, with files copied from other stages, unless a target is given', () => {
     const text = [
       'FROM alpine AS configuration',
       'COPY redis.conf /made/redis.conf',
@@ -124,14 +124,14 @@ describe('the image that a Dockerfile makes', () => {
     expect(build(text, files, { target: 'configuration' }).image?.server).toBeNull();
   });
 
-  test('a RUN goes on over comments and line ends; a here-document alone is its script', () => {
+  test('RUN continues across comments and line continuations; a lone here-document is its script', () => {
     const { image } = build('FROM redis:7\nRUN a && \\\n  # why\n  b\nRUN <<EOF\nc\nd\nEOF\nEXPOSE 1');
     expect(image?.steps.map((step) => step.do === 'run' && step.script)).toEqual(['a &&   b', 'c\nd\n']);
   });
 });
 
-describe('a build that fails', () => {
-  test('a source outside the context is told with its line, and nothing outside is read', () => {
+describe('a failing build', () => {
+  test('reports a source outside the context at its line, without reading it', () => {
     const { problems } = build('FROM redis:7\nCOPY ../../etc/passwd /x');
     expect(problems).toMatchObject([
       {
@@ -142,7 +142,7 @@ describe('a build that fails', () => {
     ]);
   });
 
-  test('without a Dockerfile, one of a like name is offered', () => {
+  test('suggests a similarly named file if the Dockerfile is missing', () => {
     const { image, problems, context } = build(
       '',
       { 'redis.dockerfile': '' },
@@ -153,7 +153,7 @@ describe('a build that fails', () => {
     expect(problems[0]?.hint).toMatch(/^dockerfile: /);
   });
 
-  test('a Dockerfile without FROM', () => {
+  test('reports a Dockerfile without FROM', () => {
     expect(build('RUN x').problems).toMatchObject([{ message: expect.stringContaining('no FROM') }]);
   });
 });

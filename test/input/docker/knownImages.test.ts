@@ -12,12 +12,12 @@ test.each([
   ['bitnami/redis:7.4', 'bitnami', 'redis', [7, 4]],
   ['docker.io/bitnamilegacy/redis-sentinel:latest', 'bitnami', 'redis', []],
   ['bitnami/valkey-sentinel:8.0', 'bitnami', 'valkey', [8, 0]],
-] as const)('%s is an image of Redis', (name, flavour, product, version) => {
+] as const)('%s is recognised as a Redis or Valkey image', (name, flavour, product, version) => {
   expect(imageNamed(name)).toMatchObject({ name, flavour, server: { product, version } });
 });
 
 test.each(['oliver006/redis_exporter', 'rediscommander/redis-commander:latest', 'alpine:3.20', ''])(
-  '%j has no server of Redis that we know of',
+  '%j has no known Redis server',
   (name) => {
     expect(imageNamed(name)).toMatchObject({ flavour: 'other', server: null, entrypoint: [], command: [] });
   },

@@ -1,4 +1,4 @@
-/** A container without others. */
+/** The placement of a container that is the only one in its project. */
 import type { Site } from '../../../src/input/docker/container.ts';
 
 export const ALONE: Site = {

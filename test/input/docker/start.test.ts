@@ -21,17 +21,20 @@ const IMAGE: Image = {
   steps: [],
 };
 
-interface Given {
+interface ContainerOptions {
   readonly files?: Files;
   readonly mounts?: Readonly<Record<string, string>>;
   readonly environment?: Readonly<Record<string, string>>;
   readonly image?: Partial<Image>;
 }
 
-/** `mounts`: path in the container → path in the folder of the files; `:ro` makes it read-only. */
-function container(words: readonly string[], given: Given = {}): Container {
-  const folder = writeFiles(given.files ?? {});
-  const image = { ...IMAGE, ...given.image };
+/**
+ * Builds a container. `mounts` maps a container path to a path in the folder of `files`; the suffix `:ro`
+ * makes the mount read-only.
+ */
+function container(words: readonly string[], options: ContainerOptions = {}): Container {
+  const folder = writeFiles(options.files ?? {});
+  const image = { ...IMAGE, ...options.image };
   const { layer, left } = buildImage(image);
   return {
     site: ALONE,
@@ -43,7 +46,7 @@ function container(words: readonly string[], given: Given = {}): Container {
     installed: image.steps.flatMap((step) => (step.do === 'run' ? [step.script] : [])).join('\n'),
     files: {
       image: layer,
-      mounts: Object.entries(given.mounts ?? {}).map(([target, source]) => ({
+      mounts: Object.entries(options.mounts ?? {}).map(([target, source]) => ({
         target,
         source: join(folder, source.replace(/:ro$/, '')),
         content: null,
@@ -56,7 +59,7 @@ function container(words: readonly string[], given: Given = {}): Container {
     build: left,
     call: {
       words,
-      environment: new Map(Object.entries(given.environment ?? {})),
+      environment: new Map(Object.entries(options.environment ?? {})),
       folder: '/data',
       isRoot: true,
       input: '',
@@ -64,19 +67,19 @@ function container(words: readonly string[], given: Given = {}): Container {
   };
 }
 
-function start(words: readonly string[], given: Given = {}): Start {
-  return startContainers([container(words, given)])[0]!;
+function start(words: readonly string[], options: ContainerOptions = {}): Start {
+  return startContainers([container(words, options)])[0]!;
 }
 
-function wordsOf({ servers }: Start): readonly string[] {
+function commandLinesOf({ servers }: Start): readonly string[] {
   return servers.map(({ words }) => words.join(' '));
 }
 
-function textOf({ servers }: Start, path: string): string {
+function fileTextOf({ servers }: Start, path: string): string {
   return readFile(servers.at(-1)!.files, path).text;
 }
 
-describe('programs before a server', () => {
+describe('entry points and wrapper programs', () => {
   test.each([
     [['docker-entrypoint.sh', '--port', '7000'], 'redis-server --port 7000'],
     [['docker-entrypoint.sh', '/etc/redis.conf'], 'redis-server /etc/redis.conf'],
@@ -84,10 +87,10 @@ describe('programs before a server', () => {
     [['env', 'A=b', 'redis-sentinel', '/s.conf'], 'redis-sentinel /s.conf'],
     [['timeout', '-k', '5', '60', 'redis-server'], 'redis-server'],
   ])('%j starts %s', (words, server) => {
-    expect(wordsOf(start(words))).toEqual([server]);
+    expect(commandLinesOf(start(words))).toEqual([server]);
   });
 
-  test('another program is none of our business, whatever its options look like', () => {
+  test('an unrelated program is reported as other-program, whatever its options', () => {
     expect(start(['docker-entrypoint.sh', 'mongod', '--replSet', 'rs0']).failure).toEqual({
       why: 'other-program',
       program: 'mongod',
@@ -95,17 +98,17 @@ describe('programs before a server', () => {
   });
 });
 
-describe('scripts of a container', () => {
-  test('a configuration that the command writes is there when the Sentinel starts', () => {
+describe('container start scripts', () => {
+  test('a configuration written by the command exists when the Sentinel starts', () => {
     const script =
       'echo "port 26379" > /tmp/s.conf; echo "sentinel monitor m $HOST 6379 $' +
       '{QUORUM:-2}" >> /tmp/s.conf; exec redis-sentinel /tmp/s.conf';
     const started = start(['sh', '-c', script], { environment: { HOST: 'r1' } });
-    expect(wordsOf(started)).toEqual(['redis-sentinel /tmp/s.conf']);
-    expect(textOf(started, '/tmp/s.conf')).toBe('port 26379\nsentinel monitor m r1 6379 2\n');
+    expect(commandLinesOf(started)).toEqual(['redis-sentinel /tmp/s.conf']);
+    expect(fileTextOf(started, '/tmp/s.conf')).toBe('port 26379\nsentinel monitor m r1 6379 2\n');
   });
 
-  test('a script of the image fills in a template with sed and hands over to the official entry point', () => {
+  test('a script in the image fills in a template with sed and calls the official entry point', () => {
     const files = {
       'start.sh':
         '#!/bin/sh\nset -e\nsed -i "s/@Q@/$Q/" /etc/sentinel.conf\nexec docker-entrypoint.sh "$@"\n',
@@ -124,57 +127,57 @@ describe('scripts of a container', () => {
       environment: { Q: '3' },
       image: { steps },
     });
-    expect(wordsOf(started)).toEqual(['redis-server /etc/sentinel.conf --sentinel']);
-    expect(textOf(started, '/etc/sentinel.conf')).toBe('sentinel monitor m r1 6379 3\n');
+    expect(commandLinesOf(started)).toEqual(['redis-server /etc/sentinel.conf --sentinel']);
+    expect(fileTextOf(started, '/etc/sentinel.conf')).toBe('sentinel monitor m r1 6379 3\n');
   });
 
-  test('several servers in one container are several nodes', () => {
+  test('one container can start several servers', () => {
     const started = start([
       'bash',
       '-c',
       'redis-server --port 1 &\nredis-server --port 2 &\nredis-sentinel /s.conf',
     ]);
-    expect(wordsOf(started)).toEqual([
+    expect(commandLinesOf(started)).toEqual([
       'redis-server --port 1',
       'redis-server --port 2',
       'redis-sentinel /s.conf',
     ]);
   });
 
-  test('servers in the background end with a script that does not wait for them', () => {
+  test('background servers stop if the script exits without waiting for them', () => {
     expect(start(['sh', '-c', 'redis-server & true']).failure).toMatchObject({ why: 'ended', status: 0 });
-    expect(wordsOf(start(['sh', '-c', 'redis-server & wait']))).toEqual(['redis-server']);
-    expect(wordsOf(start(['sh', '-c', 'redis-server --daemonize yes; tail -f /dev/null']))).toEqual([
+    expect(commandLinesOf(start(['sh', '-c', 'redis-server & wait']))).toEqual(['redis-server']);
+    expect(commandLinesOf(start(['sh', '-c', 'redis-server --daemonize yes; tail -f /dev/null']))).toEqual([
       'redis-server --daemonize yes',
     ]);
   });
 
-  test("dash writes a line break for \\n in an echo, Alpine's sh does not", () => {
+  test('echo expands \\n in dash but not in the sh of Alpine', () => {
     const words = ['sh', '-c', 'echo "a\\nb" > /tmp/x; redis-server /tmp/x'];
-    expect(textOf(start(words), '/tmp/x')).toBe('a\nb\n');
-    expect(textOf(start(words, { image: { isAlpine: true } }), '/tmp/x')).toBe('a\\nb\n');
+    expect(fileTextOf(start(words), '/tmp/x')).toBe('a\nb\n');
+    expect(fileTextOf(start(words, { image: { isAlpine: true } }), '/tmp/x')).toBe('a\\nb\n');
   });
 
-  test('a mounted file can be written, but not replaced, and a read-only one not even that', () => {
+  test('a mounted file can be written but not replaced; a read-only mount cannot be written', () => {
     const files = { 's.conf': 'a\n' };
     const sed = ['sh', '-c', 'sed -i s/a/b/ /s.conf && redis-sentinel /s.conf'];
     expect(start(sed, { files, mounts: { '/s.conf': 's.conf' } }).failure).toMatchObject({
       message: 'sed: cannot rename /s.conf: Device or resource busy',
     });
     const echo = ['sh', '-c', 'echo b > /s.conf && redis-sentinel /s.conf'];
-    expect(textOf(start(echo, { files, mounts: { '/s.conf': 's.conf' } }), '/s.conf')).toBe('b\n');
+    expect(fileTextOf(start(echo, { files, mounts: { '/s.conf': 's.conf' } }), '/s.conf')).toBe('b\n');
     expect(start(echo, { files, mounts: { '/s.conf': 's.conf:ro' } }).failure).toMatchObject({
       why: 'ended',
     });
   });
 
   test('a script that needs bash does not start in an Alpine image without it', () => {
-    const given = { files: { 'run.sh': '#!/bin/bash\nredis-server\n' }, mounts: { '/run.sh': 'run.sh' } };
-    expect(start(['/run.sh'], { ...given, image: { isAlpine: true } }).failure).toMatchObject({
+    const options = { files: { 'run.sh': '#!/bin/bash\nredis-server\n' }, mounts: { '/run.sh': 'run.sh' } };
+    expect(start(['/run.sh'], { ...options, image: { isAlpine: true } }).failure).toMatchObject({
       why: 'ended',
       status: 127,
     });
-    expect(wordsOf(start(['/run.sh'], given))).toEqual(['redis-server']);
+    expect(commandLinesOf(start(['/run.sh'], options))).toEqual(['redis-server']);
   });
 
   test.each([
@@ -187,24 +190,24 @@ describe('scripts of a container', () => {
     'apt-get update && apt-get install -y procps && pidof redis-server',
     'nslookup 172.18.0.2 | grep lab-r2-1 || getent hosts r1',
     'printf "redis-server --port 1\\n" | sh -s',
-  ])('a script finds the tools of its image: %s', (script) => {
+  ])('a script can use the tools of its image: %s', (script) => {
     const started = start(['sh', '-c', `set -e; echo one > /etc/a; ${script}; exec redis-server`]);
     expect(started.failure).toBeNull();
     expect(started.servers).toHaveLength(1);
   });
 
-  test('Debian images have no ps, Alpine ones have', () => {
+  test('ps exists in Alpine images but not in Debian images', () => {
     const words = ['sh', '-c', 'ps aux | grep -q redis-server && exec redis-server'];
     expect(start(words).failure).toMatchObject({ why: 'ended' });
     expect(start(words, { image: { isAlpine: true } }).servers).toHaveLength(1);
   });
 
-  test('a script that only looks after its servers is one that waits', () => {
+  test('a script that only supervises its server counts as started', () => {
     const words = ['sh', '-c', 'redis-server & while sleep 30; do redis-cli ping || exit 1; done'];
-    expect(wordsOf(start(words))).toEqual(['redis-server']);
+    expect(commandLinesOf(start(words))).toEqual(['redis-server']);
   });
 
-  test('a built program that is copied into an image is no script, and no error', () => {
+  test('a compiled program is reported as other-program, not as an error', () => {
     const files = { app: '\u007fELF\0\0' };
     expect(start(['/app'], { files, mounts: { '/app': 'app' } }).failure).toEqual({
       why: 'other-program',
@@ -212,19 +215,19 @@ describe('scripts of a container', () => {
     });
   });
 
-  test('a pattern may say which characters it has not', () => {
+  test('a glob supports negated character classes', () => {
     const script = 'case abc in *[!a-z]*) exit 3;; esac; exec redis-server';
     expect(start(['sh', '-c', script]).servers).toHaveLength(1);
   });
 
-  test('a loop without an end is one', () => {
+  test('an infinite loop is reported as endless', () => {
     expect(start(['sh', '-c', 'while true; do sleep 1; done']).failure).toEqual({
       why: 'endless',
       message: '',
     });
   });
 
-  test('a link in a mounted folder leads nowhere outside of it', () => {
+  test('a path that leaves a mounted folder reads no local files', () => {
     const started = start(['sh', '-c', 'cat /conf/../../etc/hostname /conf/x; redis-server'], {
       files: { 'conf/y': '' },
       mounts: { '/conf': 'conf' },

@@ -4,12 +4,12 @@ import { parseLogLine } from '../../../src/input/logs/logLine.ts';
 
 const SDOWN = '1:X 12 Jan 2026 10:00:00.123 # +sdown master mymaster 10.0.0.2 6379';
 
-function read(text: string, path = 'all.log') {
+function importText(text: string, path = 'all.log') {
   const window = () => ({ zeroMs: null, from: null, to: null, failover: null });
   return importLogs([{ path, text }], { given: new Map(), zoneMin: null, offsetsMs: new Map(), window });
 }
 
-describe('what stands before a line', () => {
+describe('log line prefixes', () => {
   it.each([
     ['nothing', '', '', null],
     ['docker compose', 'redis-sentinel-1  | ', 'redis-sentinel-1', null],
@@ -29,21 +29,21 @@ describe('what stands before a line', () => {
     ],
     ['kubectl logs --prefix', '[pod/redis-node-0/sentinel] ', 'redis-node-0', null],
     ['syslog', 'Jan 12 10:00:00 box-3 redis-sentinel[812]: ', 'box-3', null],
-  ])('%s', (_what, prefix, origin, originMs) => {
+  ])('%s', (_label, prefix, origin, originMs) => {
     const line = parseLogLine(prefix + SDOWN);
     expect(line).toMatchObject({ origin, originMs, role: 'X', mark: '#' });
     expect(line?.text).toBe('+sdown master mymaster 10.0.0.2 6379');
   });
 
-  it('docker’s json-file', () => {
+  it('unwraps the json-file format of Docker', () => {
     const raw = JSON.stringify({ log: `${SDOWN}\n`, stream: 'stdout', time: '2026-01-12T10:00:00.2Z' });
     expect(parseLogLine(raw)?.text).toBe('+sdown master mymaster 10.0.0.2 6379');
   });
 });
 
-describe('formats of the log itself', () => {
-  it('Redis 3 and 4 without a year: December is followed by January', () => {
-    const { document, zero } = read(
+describe('Redis log formats', () => {
+  it('Redis 3 and 4 without a year: January after December starts the next year', () => {
+    const { document, zero } = importText(
       [
         '7:X 31 Dec 23:59:59.900 # +sdown master mymaster 10.0.0.2 6379',
         '7:X 01 Jan 00:00:00.100 # -sdown master mymaster 10.0.0.2 6379',
@@ -57,19 +57,19 @@ describe('formats of the log itself', () => {
     expect(zero.zone).toContain('no year');
   });
 
-  it('Redis 2.8 with a pid in brackets', () => {
-    const { document } = read(
+  it('parses Redis 2.8 lines with the pid in brackets', () => {
+    const { document } = importText(
       '[4242] 12 Jan 10:00:00.123 # +sdown master mymaster 10.0.0.2 6379\n',
       's1.log',
     );
     expect(document.events).toMatchObject([{ node: 's1', event: '+sdown', level: 'warning' }]);
   });
 
-  it('Windows line ends', () => {
-    expect(read(`${SDOWN}\r\n\r\n`).document.events).toHaveLength(1);
+  it('accepts Windows line endings', () => {
+    expect(importText(`${SDOWN}\r\n\r\n`).document.events).toHaveLength(1);
   });
 
-  it('a line that is no time is none of Redis’s', () => {
+  it('rejects a line with an invalid timestamp', () => {
     expect(parseLogLine('1:X 12 Foo 2026 10:00:00.123 # +sdown master m 10.0.0.2 6379')).toBeNull();
     expect(parseLogLine('1:X 12 Jan 2026 25:00:00.123 # +sdown master m 10.0.0.2 6379')).toBeNull();
   });
@@ -87,8 +87,8 @@ describe('one file with the lines of several containers', () => {
     'redis-a | 2026-01-12T10:00:02.000Z 1:M 12 Jan 2026 10:00:02.000 * Ready to accept connections',
   ].join('\n');
 
-  it('tells them apart, and brings zones together by the runtime’s instants', () => {
-    const { document, nodes } = read(text);
+  it('separates the containers and aligns time zones by the runtime timestamps', () => {
+    const { document, nodes } = importText(text);
     expect(nodes.map(({ name }) => name)).toEqual(['s1', 's2', 'redis-a']);
     expect(document.events.map(({ t, node, message }) => [t, node, message])).toEqual([
       [0, 's1', 'master m redis-a 6379'],
@@ -97,8 +97,8 @@ describe('one file with the lines of several containers', () => {
     ]);
   });
 
-  it('loses no line: what is not known is counted, with its place', () => {
-    const { strange, unstamped } = read(text);
+  it('reports unrecognised and unstamped lines with their positions', () => {
+    const { strange, unstamped } = importText(text);
     expect(strange).toEqual([
       { at: { file: 'all.log', line: 6, column: 1 }, text: 'a line that nobody knows' },
     ]);
@@ -106,23 +106,23 @@ describe('one file with the lines of several containers', () => {
   });
 });
 
-describe('messages', () => {
+describe('event messages', () => {
   const message = (text: string) =>
-    read(`1:X 12 Jan 2026 10:00:00.000 # ${text}\n`, 's1.log').document.events[0]?.message;
+    importText(`1:X 12 Jan 2026 10:00:00.000 # ${text}\n`, 's1.log').document.events[0]?.message;
 
-  it('IPv6 addresses', () => {
+  it('handle IPv6 addresses', () => {
     expect(message('+slave slave [fd00::3]:6379 fd00::3 6379 @ mymaster fd00::2 6379')).toBe(
       'slave fd00::3:6379 fd00::3 6379 @ mymaster fd00::2 6379',
     );
   });
 
-  it('announced host names', () => {
+  it('keep announced hostnames', () => {
     expect(message('+switch-master mymaster redis-a 6379 redis-b 6379')).toBe(
       'mymaster redis-a 6379 redis-b 6379',
     );
   });
 
-  it('events without an instance', () => {
+  it('are unchanged for events without an instance', () => {
     expect(message('+tilt #tilt mode entered')).toBe('#tilt mode entered');
     expect(message('+new-epoch 12')).toBe('12');
   });
@@ -134,23 +134,23 @@ describe('messages', () => {
     ['M', 'Background saving terminated with success', ['saved-rdb', '']],
     ['M', 'DB saved on disk', ['saved-rdb', '']],
     ['C', 'DB saved on disk', undefined],
-  ])('of a redis-server, role %s: %s', (role, text, told) => {
-    const { document, strange } = read(
+  ])('from redis-server with role %s: %s', (role, text, expected) => {
+    const { document, strange } = importText(
       [
         's1 | 1:X 12 Jan 2026 10:00:00.000 # +monitor master mymaster 10.0.0.2 6379 quorum 1',
         `r1 | 1:${role} 12 Jan 2026 10:00:01.000 * ${text}`,
       ].join('\n'),
     );
-    const said = document.events
+    const events = document.events
       .filter(({ node }) => node === 'r1')
       .map(({ event, message }) => [event, message]);
-    expect(said[0]).toEqual(told);
+    expect(events[0]).toEqual(expected);
     expect(strange).toEqual([]);
   });
 
-  it('the moved address of a Sentinel', () => {
+  it('keep the name of a Sentinel whose address changes', () => {
     const id = 'c'.repeat(40);
-    const { document } = read(
+    const { document } = importText(
       [
         `1:X 12 Jan 2026 10:00:00.000 * +sentinel sentinel ${id} 10.0.0.5 26379 @ m 10.0.0.2 6379`,
         `1:X 12 Jan 2026 10:00:01.000 * +sentinel-address-switch master m 10.0.0.2 6379 ip 10.0.0.7 port 26379 for ${id}`,

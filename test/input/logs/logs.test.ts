@@ -16,7 +16,7 @@ function filesOf(folder: string): LogFile[] {
     .map((name) => ({ path: name, text: readFileSync(join(FIXTURES, folder, name), 'utf8') }));
 }
 
-function read(files: readonly LogFile[], options: Partial<ImportOptions> = {}) {
+function importFiles(files: readonly LogFile[], options: Partial<ImportOptions> = {}) {
   const window = () => ({ zeroMs: null, from: null, to: null, failover: null });
   return importLogs(files, { given: new Map(), zoneMin: null, offsetsMs: new Map(), window, ...options });
 }
@@ -25,9 +25,9 @@ const failover = (number: number) => () => ({ zeroMs: null, from: null, to: null
 const threeHosts = filesOf('three-hosts');
 const oneHost = filesOf('one-host');
 
-describe('logs of a real cluster on three hosts, 1 master, 2 replicas, 3 sentinels', () => {
-  it('finds every failover: a split vote, a forced one and one that cannot be', () => {
-    const { document } = read(threeHosts);
+describe('logs of a real deployment on three hosts: 1 master, 2 replicas, 3 Sentinels', () => {
+  it('finds every failover attempt: the winner and loser of a split vote, and a forced one', () => {
+    const { document } = importFiles(threeHosts);
     expect(document.failovers).toMatchObject([
       {
         leader: 'sentinel-2',
@@ -49,8 +49,8 @@ describe('logs of a real cluster on three hosts, 1 master, 2 replicas, 3 sentine
     ]);
   });
 
-  it('places each server by the address it was spoken to at, and each Sentinel by its id', () => {
-    const { nodes, absent, warnings, strange } = read(threeHosts);
+  it('identifies each server by its laddr and each Sentinel by its id', () => {
+    const { nodes, absent, warnings, strange } = importFiles(threeHosts);
     expect(nodes.map(({ name, known }) => [name, known.map((key) => key.slice(0, 15))])).toEqual([
       ['redis-1', ['127.0.6.1:16379']],
       ['redis-2', ['127.0.6.2:16379']],
@@ -62,8 +62,8 @@ describe('logs of a real cluster on three hosts, 1 master, 2 replicas, 3 sentine
     expect([absent, warnings, strange]).toEqual([[], [], []]);
   });
 
-  it('writes node names into every message', () => {
-    const { document } = read(threeHosts);
+  it('replaces addresses and ids with node names in every message', () => {
+    const { document } = importFiles(threeHosts);
     const text = document.events.map(({ message }) => message).join('\n');
     expect(text).not.toMatch(/127\.0\.6|[0-9a-f]{40}(?!')/);
     const messages = document.events.map(({ node, event, message }) => `${node} ${event} ${message}`);
@@ -79,52 +79,52 @@ describe('logs of a real cluster on three hosts, 1 master, 2 replicas, 3 sentine
     );
   });
 
-  it('tells the failover delay in milliseconds after time zero (S-START-2)', () => {
-    const { document } = read(threeHosts);
+  it('reports the failover delay in milliseconds after time zero (S-START-2)', () => {
+    const { document } = importFiles(threeHosts);
     const [delay] = document.events.filter(({ event }) => event === 'next-failover-delay');
     // Log: "before Mon Nov 23 21:18:31 2026"; time zero is 21:18:10.244.
     expect(delay).toMatchObject({ node: 'sentinel-3', message: '20756' });
   });
 
-  it('takes the first +sdown of the master as time zero, and tells one failover alone', () => {
-    const all = read(threeHosts);
+  it('uses the first +sdown of the master as time zero, and can select a single failover', () => {
+    const all = importFiles(threeHosts);
     expect(all.zero).toMatchObject({ stamp: '23 Nov 2026 21:18:10.244', zone: 'local time of the logs' });
-    const second = read(threeHosts, { window: failover(3) });
+    const second = importFiles(threeHosts, { window: failover(3) });
     expect(second.zero.stamp).toBe('23 Nov 2026 21:18:43.229');
     expect(second.document.failovers).toMatchObject([{ epoch: 2, tryAt: 0, switchAt: 6748 }]);
-    const first = read(threeHosts, { window: failover(1) }).document;
+    const first = importFiles(threeHosts, { window: failover(1) }).document;
     expect(first.failovers).toHaveLength(2);
     expect(Math.max(...first.events.map(({ t }) => t))).toBeLessThan(32_985);
   });
 
-  it('keeps what is still in force when the span begins', () => {
+  it('keeps earlier events whose state still holds when the window begins', () => {
     const atMs = Date.UTC(2026, 10, 23, 21, 19, 10);
     const window = () => ({ zeroMs: null, from: { atMs }, to: null, failover: null });
-    const { document } = read(threeHosts, { window });
+    const { document } = importFiles(threeHosts, { window });
     const before = document.events.filter(({ t }) => t < 0).map(({ node, event }) => `${node} ${event}`);
     expect(before).toContain('sentinel-3 +sdown');
     expect(document.events.filter(({ event }) => event === '+try-failover')).toEqual([]);
   });
 
-  it('refuses a failover that is not there', () => {
-    expect(() => read(threeHosts, { window: failover(4) })).toThrow('the logs have no failover 4');
+  it('rejects a failover number that does not exist', () => {
+    expect(() => importFiles(threeHosts, { window: failover(4) })).toThrow('the logs have no failover 4');
   });
 
-  it('gives a document that the account and explain accept, with or without the servers’ logs', () => {
+  it('produces a run result that the run report and explain accept, with or without server logs', () => {
     const sentinelsOnly = threeHosts.filter(({ path }) => path.startsWith('sentinel'));
     for (const files of [threeHosts, sentinelsOnly]) {
-      const { document } = read(files, { window: failover(1) });
+      const { document } = importFiles(files, { window: failover(1) });
       const context = { tests: [], replay: '', speed: '', noFailover: [] };
-      const account = reportText(document, context, { colour: false });
-      expect(account).toContain('1 master, 2 replicas and 3 Sentinels');
+      const report = reportText(document, context, { colour: false });
+      expect(report).toContain('1 master, 2 replicas and 3 Sentinels');
       const parsed = runDocumentSchema.parse(JSON.parse(JSON.stringify(document)));
       expect(JSON.stringify(explainDocument(explainableRun(parsed)))).toContain('sentinel-2');
     }
   });
 
-  it('names a node without a log by its address, or as a person says', () => {
+  it('names a node without a log by its address, unless the user gives a name', () => {
     const files = threeHosts.filter(({ path }) => path.startsWith('sentinel-2'));
-    const { document, absent } = read(files, {
+    const { document, absent } = importFiles(files, {
       given: new Map([
         ['127.0.6.2:16379', 'blue'],
         ['127.0.6.1', 'red'],
@@ -135,18 +135,18 @@ describe('logs of a real cluster on three hosts, 1 master, 2 replicas, 3 sentine
     expect(absent).toEqual(['red', 'blue', '127.0.6.3', 'watcher', '127.0.6.13']);
   });
 
-  it('finds whose log it is without the line that says so', () => {
-    const cut = threeHosts.map(({ path, text }) => ({
+  it('identifies Sentinel logs that lack the "Sentinel ID is" line', () => {
+    const withoutIds = threeHosts.map(({ path, text }) => ({
       path,
       text: text.replace(/^.*Sentinel ID is .*\n/gm, ''),
     }));
-    expect(read(cut).document).toEqual(read(threeHosts).document);
+    expect(importFiles(withoutIds).document).toEqual(importFiles(threeHosts).document);
   });
 });
 
-describe('logs of a real cluster on one host with several ports', () => {
-  it('tells nodes by their ports, and Sentinels whose logs have one name by their folders', () => {
-    const { document, nodes, warnings } = read(oneHost);
+describe('logs of a real deployment on one host with several ports', () => {
+  it('distinguishes servers by port, and Sentinel logs with the same file name by folder', () => {
+    const { document, nodes, warnings } = importFiles(oneHost);
     expect(nodes.map(({ name }) => name)).toEqual([
       'redis-17001',
       'redis-17002',
@@ -167,8 +167,8 @@ describe('logs of a real cluster on one host with several ports', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('calls nodes without logs by host and port', () => {
-    const { document } = read(oneHost.filter(({ path }) => path.includes('sentinel')));
+  it('names nodes without logs by host and port', () => {
+    const { document } = importFiles(oneHost.filter(({ path }) => path.includes('sentinel')));
     expect(document.failovers).toMatchObject([{ from: '127.0.0.1:17001', to: '127.0.0.1:17003' }]);
     const slave = document.events.find(({ event }) => event === '+selected-slave');
     expect(slave?.message).toBe(

@@ -13,10 +13,10 @@ const { deployment } = example.scenario;
 const names = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
 const KINDS = ['kill-master', 'kill', 'pause', 'isolate', 'cut', 'failover'] as const;
 
-function imported(play: Simulation) {
-  const { world, nameByAddress } = play.cluster;
-  const files = names.map((name) => ({ path: `${name}.log`, text: logOf(play, name).join('\n') }));
-  const zeroMs = unixUs(play.zeroUs + world.state.machines[0]!.clockOffsetUs) / 1000;
+function importSimulationLogs(simulation: Simulation) {
+  const { world, nameByAddress } = simulation.cluster;
+  const files = names.map((name) => ({ path: `${name}.log`, text: logOf(simulation, name).join('\n') }));
+  const zeroMs = unixUs(simulation.zeroUs + world.state.machines[0]!.clockOffsetUs) / 1000;
   return importLogs(files, {
     given: new Map([...nameByAddress].map(([address, name]) => [`${address}:6379`, name])),
     zoneMin: null,
@@ -25,48 +25,52 @@ function imported(play: Simulation) {
   });
 }
 
-/** What Redis has no line for, or writes whether or not there was anything to load. */
+/** Events that Redis does not log, or logs whether or not there was anything to load. */
 const UNLOGGED = new Set(['writes-refused', 'writes-accepted', 'loading', 'loaded']);
 
 /**
- * As a log has it: no time is compared closer than a line tells it, and that of a delay not at all. A replica that was added while its
- * name did not resolve is called `:6379`, and the import names it.
+ * Normalises an event for comparison, dropping the time of a failover delay, which the log only has in whole
+ * seconds. A replica that was added while its hostname did not resolve is called `:6379` in the simulation,
+ * but gets its name on import.
  */
-function told({ event, message }: RunEvent): string {
+function comparableText({ event, message }: RunEvent): string {
   if (event === 'next-failover-delay') return event;
   return `${event} ${message.replace(/^slave (:\d+) (\S+)/, 'slave $2$1 $2')}`;
 }
 
-function perNode(events: readonly RunEvent[]): Record<string, string[]> {
-  const shown = events.filter(({ t, event }) => t >= 1 && !UNLOGGED.has(event));
+function eventsByNode(events: readonly RunEvent[]): Record<string, string[]> {
+  const compared = events.filter(({ t, event }) => t >= 1 && !UNLOGGED.has(event));
   return Object.fromEntries(
     names.map((name) => [
       name,
-      shown
+      compared
         .filter(({ node }) => node === name)
-        .map(told)
+        .map(comparableText)
         .sort(),
     ]),
   );
 }
 
-test('1 master, 2 replicas, 3 sentinels: the logs of a run are imported as the same events and failovers', () => {
-  const faulty = fc.record({ timeline: faultsAround(deployment, { kinds: KINDS }), seed: fc.nat(1_000_000) });
+test('1 master, 2 replicas, 3 Sentinels: importing the logs of a run reproduces its events and failovers', () => {
+  const faultsAndSeed = fc.record({
+    timeline: faultsAround(deployment, { kinds: KINDS }),
+    seed: fc.nat(1_000_000),
+  });
   let failovers = 0;
   fc.assert(
-    fc.property(faulty, ({ timeline, seed }) => {
+    fc.property(faultsAndSeed, ({ timeline, seed }) => {
       const scenario = { ...example.scenario, timeline };
-      const play = new Simulation({ ...example, isDeployment: false, scenario }, seed, {
+      const simulation = new Simulation({ ...example, isDeployment: false, scenario }, seed, {
         literalTicks: false,
         keepsLogs: true,
       });
-      play.runTo();
-      const document = play.document();
-      const result = imported(play);
+      simulation.runTo();
+      const document = simulation.document();
+      const result = importSimulationLogs(simulation);
       expect(result.strange).toEqual([]);
-      expect(perNode(result.document.events)).toEqual(perNode(document.events));
-      const outcomes = (found: typeof document.failovers) =>
-        found.map(({ epoch, leader, from, to, outcome }) => ({ epoch, leader, from, to, outcome }));
+      expect(eventsByNode(result.document.events)).toEqual(eventsByNode(document.events));
+      const outcomes = (attempts: typeof document.failovers) =>
+        attempts.map(({ epoch, leader, from, to, outcome }) => ({ epoch, leader, from, to, outcome }));
       expect(outcomes(result.document.failovers)).toEqual(outcomes(document.failovers));
       failovers += document.failovers.length;
     }),

@@ -1,27 +1,27 @@
-/** What bitnami's images have in common, and how they differ: names, paths, the files that they come with. */
+/** The four Bitnami images (Redis or Valkey, server or Sentinel): their names, paths and default files. */
 import type { ContainerFiles, Entry } from '../files.ts';
 import type { Variables } from './variables.ts';
 
 export interface App {
-  /** As in the name of the image and in its paths. */
+  /** The name used in the image name and in its paths, such as `redis-sentinel`. */
   readonly name: string;
   readonly product: 'redis' | 'valkey';
   readonly isSentinel: boolean;
-  /** Of its variables. */
+  /** The prefix of the image's environment variables. */
   readonly prefix: 'REDIS' | 'VALKEY';
-  /** What the variables call a master. */
+  /** The word for a master in the image's environment variables. */
   readonly master: 'MASTER' | 'PRIMARY';
   readonly config: string;
 }
 
-/** A container whose scripts write its configuration. */
+/** The inputs from which a Bitnami image's scripts write a container's configuration. */
 export interface Starting {
   readonly app: App;
   readonly get: Variables;
   readonly files: ContainerFiles;
   readonly address: string;
   readonly isRoot: boolean;
-  /** Empty: the newest. */
+  /** The image's version; empty for the latest. */
   readonly version: readonly number[];
 }
 
@@ -48,15 +48,15 @@ export function appNamed(name: string): App | undefined {
   return APPS.find((app) => app.name === name);
 }
 
-/** True from a version on; the newest is later than any. */
+/** Whether `version` is `major.minor` or later. Missing parts count as the latest. */
 export function isFrom(version: readonly number[], major: number, minor: number): boolean {
-  const [own = Number.POSITIVE_INFINITY, ownMinor = Number.POSITIVE_INFINITY] = version;
-  return own > major || (own === major && ownMinor >= minor);
+  const [ownMajor = Number.POSITIVE_INFINITY, ownMinor = Number.POSITIVE_INFINITY] = version;
+  return ownMajor > major || (ownMajor === major && ownMinor >= minor);
 }
 
 /**
- * The file that comes with a server. The scripts put a directive in the place of every line that has it, commented or not, and
- * never add one: so what they can set has a line here.
+ * The default redis.conf. Bitnami's scripts replace each line that has a directive, commented out or not, and
+ * never add one, so every directive that they can set has a line here.
  */
 const SERVER_CONFIG = [
   'bind 127.0.0.1 -::1',
@@ -93,7 +93,7 @@ function foldersOf({ name }: App): readonly string[] {
   return [...scripts, home, `${home}/etc`, '/bitnami', `/bitnami/${name}`, `/bitnami/${name}/conf`];
 }
 
-/** What is in an image: its scripts hand over to the program `bitnami`, which does what they do. */
+/** The files of an image. Its scripts delegate to the placeholder program `bitnami`, which emulates them. */
 export function filesOf(app: App): readonly (readonly [path: string, entry: Entry])[] {
   const file = (text: string): Entry => ({ kind: 'file', text, executable: true, origin: null });
   const folder = `/opt/bitnami/scripts/${app.name}`;

@@ -1,6 +1,6 @@
-/** Which variable of bitnami's images says what a line of a configuration says. */
+/** Maps configuration lines to the Bitnami environment variables that set them. */
 
-/** The beginning of a line → the variable, without the prefix that it shares with all others. */
+/** Pairs of a line's beginning and its variable, without the `REDIS_` or `VALKEY_` prefix. */
 const VARIABLES: readonly (readonly [line: string, variable: string])[] = [
   ['sentinel monitor', 'MASTER_HOST'],
   ['sentinel down-after-milliseconds', 'SENTINEL_DOWN_AFTER_MILLISECONDS'],
@@ -15,7 +15,10 @@ const VARIABLES: readonly (readonly [line: string, variable: string])[] = [
   ['replica-announce-port', 'REPLICA_PORT'],
 ];
 
-/** `REDIS_SENTINEL_FAILOVER_TIMEOUT` for `sentinel failover-timeout mymaster 1000`; null: there is none. */
+/**
+ * The variable that sets a line: `REDIS_SENTINEL_FAILOVER_TIMEOUT` for `sentinel failover-timeout mymaster
+ * 1000`. Null if there is none.
+ */
 export function variableFor(line: string, product: 'redis' | 'valkey'): string | null {
   const [, variable] = VARIABLES.find(([start]) => line.startsWith(`${start} `)) ?? [];
   if (variable === undefined) return null;

@@ -1,59 +1,62 @@
-/** What bitnami's images of Sentinels make of their variables: sentinel.conf. */
+/** Generates sentinel.conf from environment variables, as Bitnami's Sentinel images do. */
 import { entryOf, makeLink, mountOf, readFile, realPath, remove, writeFile } from '../files.ts';
 import { isFrom, type Starting } from './apps.ts';
 import { tlsLines, tlsOf, tlsRefusals } from './tls.ts';
 import { emptyPassword, isYes, portError } from './variables.ts';
 
-const LOWEST_FREE_PORT = 1_024;
+const MIN_UNPRIVILEGED_PORT = 1_024;
 
 function isPositive(value: string): boolean {
   return /^\d+$/.test(value) && Number(value) > 0;
 }
 
-/** What the variables say, with the image's defaults. */
+/** Reads the settings from the environment, with the image's defaults. */
 function settingsOf({ app, get }: Starting) {
   const { prefix, master, product } = app;
-  const own = (name: string, otherwise?: string) => get(`${prefix}_SENTINEL_${name}`, otherwise);
-  const ofMaster = (name: string, otherwise?: string) => get(`${prefix}_${master}_${name}`, otherwise);
+  const sentinelVariable = (name: string, fallback?: string) => get(`${prefix}_SENTINEL_${name}`, fallback);
+  const masterVariable = (name: string, fallback?: string) => get(`${prefix}_${master}_${name}`, fallback);
   return {
-    port: own('PORT_NUMBER', '26379'),
-    quorum: own('QUORUM', '2'),
-    downAfter: own('DOWN_AFTER_MILLISECONDS', '60000'),
-    failoverTimeout: own('FAILOVER_TIMEOUT', '180000'),
-    rebootDownAfter: own(`${master}_REBOOT_DOWN_AFTER_PERIOD`, '0'),
-    resolveHostnames: own('RESOLVE_HOSTNAMES', 'yes'),
-    announceHostnames: own('ANNOUNCE_HOSTNAMES', 'no'),
-    announceIp: own('ANNOUNCE_IP'),
-    announcePort: own('ANNOUNCE_PORT'),
-    password: own('PASSWORD'),
-    set: ofMaster('SET', `my${master.toLowerCase()}`),
-    host: ofMaster('HOST', product),
-    masterPort: ofMaster('PORT_NUMBER', '6379'),
-    masterUser: ofMaster('USER'),
-    masterPassword: ofMaster('PASSWORD'),
+    port: sentinelVariable('PORT_NUMBER', '26379'),
+    quorum: sentinelVariable('QUORUM', '2'),
+    downAfter: sentinelVariable('DOWN_AFTER_MILLISECONDS', '60000'),
+    failoverTimeout: sentinelVariable('FAILOVER_TIMEOUT', '180000'),
+    rebootDownAfter: sentinelVariable(`${master}_REBOOT_DOWN_AFTER_PERIOD`, '0'),
+    resolveHostnames: sentinelVariable('RESOLVE_HOSTNAMES', 'yes'),
+    announceHostnames: sentinelVariable('ANNOUNCE_HOSTNAMES', 'no'),
+    announceIp: sentinelVariable('ANNOUNCE_IP'),
+    announcePort: sentinelVariable('ANNOUNCE_PORT'),
+    password: sentinelVariable('PASSWORD'),
+    set: masterVariable('SET', `my${master.toLowerCase()}`),
+    host: masterVariable('HOST', product),
+    masterPort: masterVariable('PORT_NUMBER', '6379'),
+    masterUser: masterVariable('USER'),
+    masterPassword: masterVariable('PASSWORD'),
   };
 }
 
 type Settings = ReturnType<typeof settingsOf>;
 
-/** Since then a Sentinel needs a password of its own, or leave to have none. */
+/**
+ * Whether a required password is missing. From Redis 8.10 the image needs a Sentinel password or
+ * `ALLOW_EMPTY_PASSWORD`.
+ */
 function lacksPassword({ app, get, version }: Starting, { password }: Settings): boolean {
-  const [isTold] = version;
-  const isAsked = isTold !== undefined && app.product === 'redis' && isFrom(version, 8, 10);
-  return isAsked && password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD'));
+  const [major] = version;
+  const isRequired = major !== undefined && app.product === 'redis' && isFrom(version, 8, 10);
+  return isRequired && password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD'));
 }
 
-/** What keeps the container from starting, in its words. */
-function refusals(starting: Starting, settings: Settings): readonly string[] {
-  const { app, files, isRoot } = starting;
-  const tls = tlsOf(starting);
-  const isClosed = tls !== null && settings.port === '0';
-  const error = isClosed ? null : portError(settings.port, isRoot ? 0 : LOWEST_FREE_PORT);
+/** The image's error messages for settings that prevent the container from starting. */
+function validationErrors(setup: Starting, settings: Settings): readonly string[] {
+  const { app, files, isRoot } = setup;
+  const tls = tlsOf(setup);
+  const isPlainPortOff = tls !== null && settings.port === '0';
+  const error = isPlainPortOff ? null : portError(settings.port, isRoot ? 0 : MIN_UNPRIVILEGED_PORT);
   const isReadOnly = mountOf(files, realPath(files, app.config))?.readOnly === true;
   const notPositive = (value: string, name: string) =>
     isPositive(value) ? [] : [`Invalid ${name} value (only positive integers allowed)`];
   return [
-    ...(lacksPassword(starting, settings) ? [emptyPassword(`${app.prefix}_SENTINEL_PASSWORD`)] : []),
+    ...(lacksPassword(setup, settings) ? [emptyPassword(`${app.prefix}_SENTINEL_PASSWORD`)] : []),
     ...(isReadOnly ? [`The configuration file ${app.config} is not writable`] : []),
     ...notPositive(settings.quorum, 'quorum'),
     ...notPositive(settings.downAfter, 'down-after-milliseconds'),
@@ -63,16 +66,16 @@ function refusals(starting: Starting, settings: Settings): readonly string[] {
       : [
           `An invalid port was specified in the environment variable ${app.prefix}_SENTINEL_PORT_NUMBER: ${error}`,
         ]),
-    ...tlsRefusals(starting, tls),
+    ...tlsRefusals(setup, tls),
   ];
 }
 
 type Line = readonly [directive: string, value: string];
 
-function linesOf(starting: Starting, settings: Settings): readonly Line[] {
-  const { version } = starting;
+function linesOf(setup: Starting, settings: Settings): readonly Line[] {
+  const { version } = setup;
   const { set } = settings;
-  const tls = tlsOf(starting);
+  const tls = tlsOf(setup);
   const all: readonly Line[] = [
     ['requirepass', settings.password],
     ['sentinel monitor', `${set} ${settings.host} ${settings.masterPort} ${settings.quorum}`],
@@ -90,13 +93,13 @@ function linesOf(starting: Starting, settings: Settings): readonly Line[] {
       isFrom(version, 7, 0) ? `${set} ${settings.rebootDownAfter}` : '',
     ],
     ['port', settings.port],
-    ...tlsLines(starting, tls),
+    ...tlsLines(setup, tls),
     ['tls-replication', tls === null ? '' : 'yes'],
   ];
   return all.filter(([, value]) => value !== '');
 }
 
-/** The line that has the directive is replaced; where there is none, one is added. */
+/** Replaces the lines that have the directive, or appends one if there is none. */
 function setLine(text: string, [directive, value]: Line): string {
   const pattern = new RegExp(`^[ \\t]*${directive} .*`, 'gm');
   const line = `${directive} ${value}`;
@@ -104,18 +107,18 @@ function setLine(text: string, [directive, value]: Line): string {
 }
 
 /**
- * Writes the configuration, or gives the words with which the container ends. It is kept in the volume: once it is there, the
- * variables count no more.
+ * Writes sentinel.conf. Returns the error message with which the container exits, or null on success. The
+ * file is kept in the volume; once it exists, the variables no longer affect it.
  */
-export function setUpSentinel(starting: Starting): string | null {
-  const { app, files } = starting;
-  const settings = settingsOf(starting);
-  const refused = refusals(starting, settings);
-  if (refused.length > 0) return refused.join('; ');
-  const kept = `/bitnami/${app.name}/conf`;
-  const file = `${kept}/sentinel.conf`;
+export function setUpSentinel(setup: Starting): string | null {
+  const { app, files } = setup;
+  const settings = settingsOf(setup);
+  const errors = validationErrors(setup, settings);
+  if (errors.length > 0) return errors.join('; ');
+  const volumeFolder = `/bitnami/${app.name}/conf`;
+  const file = `${volumeFolder}/sentinel.conf`;
   if (entryOf(files, file) === null) {
-    const text = linesOf(starting, settings).reduce(
+    const text = linesOf(setup, settings).reduce(
       setLine,
       readFile(files, app.config).text.replace(/\n?$/, '\n'),
     );
@@ -125,6 +128,6 @@ export function setUpSentinel(starting: Starting): string | null {
   const mount = files.mounts.find(({ target }) => target === folder || target === app.config);
   if (mount !== undefined) return `rm: cannot remove '${mount.target}': Device or resource busy`;
   remove(files, folder);
-  makeLink(files, kept, folder);
+  makeLink(files, volumeFolder, folder);
   return null;
 }

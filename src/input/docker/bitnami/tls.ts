@@ -1,53 +1,59 @@
-/** Encryption, as the scripts of all bitnami's images set it up: what they refuse, and the lines that they write. */
+/**
+ * The TLS setup shared by all Bitnami images: its validation errors and the configuration lines that it
+ * writes.
+ */
 import { REDIS_PORT, SENTINEL_PORT } from '../../../../models/network/ports.ts';
 import { entryOf } from '../files.ts';
 import { isFrom, type Starting } from './apps.ts';
 import { isYes } from './variables.ts';
 
-/** What the variables say. */
+/** The TLS settings from the environment. */
 export interface Tls {
-  /** Of all its variables: `REDIS_SENTINEL_TLS`. */
+  /** The prefix of the TLS variables, such as `REDIS_SENTINEL_TLS`. */
   readonly prefix: string;
-  /** The port without encryption, as it is given, and the one that is the default of both. */
+  /** The configured plaintext port. `defaultPort` is the default for both this port and the TLS port. */
   readonly port: string;
-  readonly usualPort: string;
+  readonly defaultPort: string;
   readonly tlsPort: string;
 }
 
-/** Null: nothing is encrypted. */
+/** Reads the TLS settings. Null if TLS is disabled. */
 export function tlsOf({ app, get, version }: Starting): Tls | null {
   const prefix = app.isSentinel ? `${app.prefix}_SENTINEL` : app.prefix;
   if (!isFrom(version, 6, 0) || !isYes(get(`${prefix}_TLS_ENABLED`))) return null;
-  const usualPort = String(app.isSentinel ? SENTINEL_PORT : REDIS_PORT);
+  const defaultPort = String(app.isSentinel ? SENTINEL_PORT : REDIS_PORT);
   return {
     prefix: `${prefix}_TLS`,
-    port: get(`${prefix}_PORT_NUMBER`, usualPort),
-    usualPort,
-    tlsPort: get(`${prefix}_TLS_PORT_NUMBER`, get(`${prefix}_TLS_PORT`, usualPort)),
+    port: get(`${prefix}_PORT_NUMBER`, defaultPort),
+    defaultPort,
+    tlsPort: get(`${prefix}_TLS_PORT_NUMBER`, get(`${prefix}_TLS_PORT`, defaultPort)),
   };
 }
 
-/** A file that has to be there, or may be. */
-function missingFile(
+/**
+ * Checks that the file named by a variable exists. `unsetError` is the error for an unset variable; empty if
+ * the file is optional.
+ */
+function missingFileErrors(
   { files, get }: Starting,
   variable: string,
-  what: string,
-  wanted = '',
+  description: string,
+  unsetError = '',
 ): readonly string[] {
   const path = get(variable);
-  if (path === '') return wanted === '' ? [] : [wanted];
+  if (path === '') return unsetError === '' ? [] : [unsetError];
   return entryOf(files, path)?.kind === 'file'
     ? []
-    : [`The ${what} file in the specified path ${path} does not exist`];
+    : [`The ${description} file in the specified path ${path} does not exist`];
 }
 
-function missingAuthority(starting: Starting, prefix: string): readonly string[] {
-  const { app, files, get, version } = starting;
+function missingCaErrors(setup: Starting, prefix: string): readonly string[] {
+  const { app, files, get, version } = setup;
   const folder = get(`${prefix}_CA_DIR`);
-  const knowsFolder = app.product === 'redis' && isFrom(version, 7, 4);
-  if (get(`${prefix}_CA_FILE`) !== '' || !knowsFolder)
-    return missingFile(
-      starting,
+  const supportsCaFolder = app.product === 'redis' && isFrom(version, 7, 4);
+  if (get(`${prefix}_CA_FILE`) !== '' || !supportsCaFolder)
+    return missingFileErrors(
+      setup,
       `${prefix}_CA_FILE`,
       'CA X.509 certificate',
       'You must provide a CA X.509 certificate in order to use TLS',
@@ -61,49 +67,50 @@ function missingAuthority(starting: Starting, prefix: string): readonly string[]
     : [`The CA certificates directory specified by path ${folder} does not exist`];
 }
 
-/** What keeps the container from starting, in its words. */
-export function tlsRefusals(starting: Starting, tls: Tls | null): readonly string[] {
+/** The image's error messages for TLS settings that prevent the container from starting. */
+export function tlsRefusals(setup: Starting, tls: Tls | null): readonly string[] {
   if (tls === null) return [];
-  const { prefix, port, usualPort, tlsPort } = tls;
-  const isOnePort = port === tlsPort && port !== usualPort;
+  const { prefix, port, defaultPort, tlsPort } = tls;
+  const isPortConflict = port === tlsPort && port !== defaultPort;
   const names = [prefix.replace(/_TLS$/, '_PORT_NUMBER'), `${prefix}_PORT_NUMBER`] as const;
   return [
-    ...(isOnePort
+    ...(isPortConflict
       ? [
           `Environment variables ${names[0]} and ${names[1]} point to the same port number (${port}). Change one of them or disable non-TLS traffic by setting ${names[0]}=0`,
         ]
       : []),
-    ...missingFile(
-      starting,
+    ...missingFileErrors(
+      setup,
       `${prefix}_CERT_FILE`,
       'X.509 certificate',
       'You must provide a X.509 certificate in order to use TLS',
     ),
-    ...missingFile(
-      starting,
+    ...missingFileErrors(
+      setup,
       `${prefix}_KEY_FILE`,
       'private key',
       'You must provide a private key in order to use TLS',
     ),
-    ...missingAuthority(starting, prefix),
-    ...missingFile(starting, `${prefix}_DH_PARAMS_FILE`, 'DH param'),
+    ...missingCaErrors(setup, prefix),
+    ...missingFileErrors(setup, `${prefix}_DH_PARAMS_FILE`, 'DH param'),
   ];
 }
 
-/** Where both ports are the usual one, only TLS is spoken there. */
+/** The configuration lines for TLS. If both ports have the default value, the port is TLS-only. */
 export function tlsLines({ get }: Starting, tls: Tls | null): readonly (readonly [string, string])[] {
   if (tls === null) return [];
-  const { prefix, port, usualPort, tlsPort } = tls;
-  const isAlone = tlsPort === usualPort && (port === usualPort || port === '0');
-  const named = (directive: string, variable: string) => [directive, get(`${prefix}_${variable}`)] as const;
+  const { prefix, port, defaultPort, tlsPort } = tls;
+  const isTlsOnly = tlsPort === defaultPort && (port === defaultPort || port === '0');
+  const lineFromVariable = (directive: string, variable: string) =>
+    [directive, get(`${prefix}_${variable}`)] as const;
   const all = [
-    ['port', isAlone ? '0' : port] as const,
+    ['port', isTlsOnly ? '0' : port] as const,
     ['tls-port', tlsPort] as const,
-    named('tls-cert-file', 'CERT_FILE'),
-    named('tls-key-file', 'KEY_FILE'),
-    named('tls-ca-cert-file', 'CA_FILE'),
-    named('tls-ca-cert-dir', 'CA_DIR'),
-    named('tls-dh-params-file', 'DH_PARAMS_FILE'),
+    lineFromVariable('tls-cert-file', 'CERT_FILE'),
+    lineFromVariable('tls-key-file', 'KEY_FILE'),
+    lineFromVariable('tls-ca-cert-file', 'CA_FILE'),
+    lineFromVariable('tls-ca-cert-dir', 'CA_DIR'),
+    lineFromVariable('tls-dh-params-file', 'DH_PARAMS_FILE'),
     ['tls-auth-clients', get(`${prefix}_AUTH_CLIENTS`, 'yes')] as const,
   ];
   return all.filter(([, value]) => value !== '');

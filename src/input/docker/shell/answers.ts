@@ -1,4 +1,7 @@
-/** What servers answer while the containers of a project start: their data are empty, and nobody has failed over yet. */
+/**
+ * The replies that servers give to start scripts while a project starts: there is no data and no failover has
+ * happened yet.
+ */
 
 import { type NodeInfo, OK, PONG, type Reply } from '../../../../models/commands.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
@@ -8,44 +11,48 @@ import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import type { Running, RunningRedis, RunningSentinel } from './running.ts';
 import type { StartupScheduler } from './stage.ts';
 
-/** Sentinels say hello every two seconds. */
-const MET_AFTER_S = 2;
+/** Sentinels discover each other after one hello period of two seconds. */
+const DISCOVERY_DELAY_S = 2;
 const RUN_ID = '0'.repeat(40);
 
 type Fields = readonly (string | number)[];
 
 const text = (value: string | number): Reply => ({ kind: 'bulk', text: String(value) });
 const list = (items: readonly Reply[]): Reply => ({ kind: 'array', items });
-const error = (words: string): Reply => ({ kind: 'error', text: words });
+const error = (message: string): Reply => ({ kind: 'error', text: message });
 
 function addressOf({ container }: Running, host: string): string {
   return container.hosts.get(host)?.[0] ?? host;
 }
 
-function masterOf(server: Running, { host, port }: { host: string; port: number }, stage: StartupScheduler) {
-  const found = stage.serverAt(server.container, host, port);
+function masterOf(
+  server: Running,
+  { host, port }: { host: string; port: number },
+  scheduler: StartupScheduler,
+) {
+  const found = scheduler.serverAt(server.container, host, port);
   return found?.kind === 'redis' ? found : null;
 }
 
-function replicasOf(master: RunningRedis | null, stage: StartupScheduler): readonly RunningRedis[] {
-  return stage.running.filter(
+function replicasOf(master: RunningRedis | null, scheduler: StartupScheduler): readonly RunningRedis[] {
+  return scheduler.running.filter(
     (other): other is RunningRedis =>
       master !== null &&
       other.kind === 'redis' &&
       other.config.replicaof !== null &&
-      masterOf(other, other.config.replicaof, stage) === master,
+      masterOf(other, other.config.replicaof, scheduler) === master,
   );
 }
 
-function infoOf(server: RunningRedis, stage: StartupScheduler): NodeInfo {
+function infoOf(server: RunningRedis, scheduler: StartupScheduler): NodeInfo {
   const { config } = server;
-  const above = config.replicaof;
-  const isUp = above !== null && masterOf(server, above, stage) !== null;
-  const replicas = replicasOf(server, stage);
+  const upstream = config.replicaof;
+  const isUp = upstream !== null && masterOf(server, upstream, scheduler) !== null;
+  const replicas = replicasOf(server, scheduler);
   return {
     run_id: RUN_ID,
     tcp_port: config.port,
-    uptime_in_seconds: Math.floor(stage.ageOf(server)),
+    uptime_in_seconds: Math.floor(scheduler.uptimeOf(server)),
     loading: false,
     rdb_bgsave_in_progress: false,
     rdb_changes_since_last_save: 0,
@@ -57,13 +64,13 @@ function infoOf(server: RunningRedis, stage: StartupScheduler): NodeInfo {
     sync_partial_ok: 0,
     sync_partial_err: 0,
     keys: 0,
-    role: above === null ? 'master' : 'slave',
+    role: upstream === null ? 'master' : 'slave',
     replica:
-      above === null
+      upstream === null
         ? null
         : {
-            master_host: above.host,
-            master_port: above.port,
+            master_host: upstream.host,
+            master_port: upstream.port,
             master_link_status: isUp ? 'up' : 'down',
             master_last_io_seconds_ago: isUp ? 0 : -1,
             master_sync_in_progress: false,
@@ -95,88 +102,97 @@ function infoOf(server: RunningRedis, stage: StartupScheduler): NodeInfo {
   };
 }
 
-function roleOf(server: RunningRedis, stage: StartupScheduler): Reply {
+function roleReply(server: RunningRedis, scheduler: StartupScheduler): Reply {
   const { replicaof } = server.config;
   if (replicaof === null) {
-    const replicas = replicasOf(server, stage).map(({ container, config }) =>
+    const replicas = replicasOf(server, scheduler).map(({ container, config }) =>
       list([text(container.address), text(config.port), text(0)]),
     );
     return list([text('master'), { kind: 'integer', value: 0 }, list(replicas)]);
   }
-  const state = masterOf(server, replicaof, stage) === null ? 'connect' : 'connected';
+  const state = masterOf(server, replicaof, scheduler) === null ? 'connect' : 'connected';
   const port: Reply = { kind: 'integer', value: replicaof.port };
   return list([text('slave'), text(replicaof.host), port, text(state), { kind: 'integer', value: 0 }]);
 }
 
-function follow([, host = '', port = '']: readonly string[], { config }: RunningRedis): Reply {
+function applyReplicaof([, host = '', port = '']: readonly string[], { config }: RunningRedis): Reply {
   config.replicaof = /^no$/i.test(host) ? null : { host, port: Number(port) };
   return OK;
 }
 
-const OF_REDIS: Readonly<
-  Record<string, (words: readonly string[], server: RunningRedis, stage: StartupScheduler) => Reply>
+const REDIS_HANDLERS: Readonly<
+  Record<string, (words: readonly string[], server: RunningRedis, scheduler: StartupScheduler) => Reply>
 > = {
   ping: ([, word]) => (word === undefined ? PONG : text(word)),
-  role: (_, server, stage) => roleOf(server, stage),
-  info: (words, server, stage) => ({ kind: 'info', info: infoOf(server, stage), sections: words.slice(1) }),
+  role: (_, server, scheduler) => roleReply(server, scheduler),
+  info: (words, server, scheduler) => ({
+    kind: 'info',
+    info: infoOf(server, scheduler),
+    sections: words.slice(1),
+  }),
   dbsize: () => ({ kind: 'integer', value: 0 }),
   exists: () => ({ kind: 'integer', value: 0 }),
   get: () => ({ kind: 'bulk', text: null }),
   keys: () => list([]),
-  replicaof: follow,
-  slaveof: follow,
+  replicaof: applyReplicaof,
+  slaveof: applyReplicaof,
   sentinel: () => error("ERR unknown command 'SENTINEL', with args beginning with: "),
 };
 
-/** Other Sentinels that watch the same master, as soon as they have heard of each other by way of it. */
-function othersOf(
+/** The other Sentinels that monitor the same master and have been discovered through it. */
+function peerSentinelsOf(
   server: RunningSentinel,
   master: MonitoredMaster,
-  stage: StartupScheduler,
+  scheduler: StartupScheduler,
 ): readonly RunningSentinel[] {
-  const watched = masterOf(server, master, stage);
-  if (watched === null || stage.ageOf(watched) < MET_AFTER_S || stage.ageOf(server) < MET_AFTER_S) return [];
-  return stage.running.filter(
+  const monitored = masterOf(server, master, scheduler);
+  if (
+    monitored === null ||
+    scheduler.uptimeOf(monitored) < DISCOVERY_DELAY_S ||
+    scheduler.uptimeOf(server) < DISCOVERY_DELAY_S
+  )
+    return [];
+  return scheduler.running.filter(
     (other): other is RunningSentinel =>
       other !== server &&
       other.kind === 'sentinel' &&
-      stage.ageOf(other) >= MET_AFTER_S &&
+      scheduler.uptimeOf(other) >= DISCOVERY_DELAY_S &&
       other.config.masters.some(
-        ({ name, ...place }) => name === master.name && masterOf(other, place, stage) === watched,
+        ({ name, ...endpoint }) => name === master.name && masterOf(other, endpoint, scheduler) === monitored,
       ),
   );
 }
 
-function announced(server: RunningSentinel, { host }: MonitoredMaster): string {
+function announcedHost(server: RunningSentinel, { host }: MonitoredMaster): string {
   return server.config.announceHostnames ? host : addressOf(server, host);
 }
 
-function flagsOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): string {
-  if (masterOf(server, master, stage) !== null) return 'master';
-  return stage.ageOf(server) * 1000 > master.downAfterMs
+function flagsOf(server: RunningSentinel, master: MonitoredMaster, scheduler: StartupScheduler): string {
+  if (masterOf(server, master, scheduler) !== null) return 'master';
+  return scheduler.uptimeOf(server) * 1000 > master.downAfterMs
     ? 's_down,master,disconnected'
     : 'master,disconnected';
 }
 
-function fieldsOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): Fields {
+function masterFields(server: RunningSentinel, master: MonitoredMaster, scheduler: StartupScheduler): Fields {
   return [
-    ...['name', master.name, 'ip', announced(server, master), 'port', master.port, 'runid', RUN_ID],
+    ...['name', master.name, 'ip', announcedHost(server, master), 'port', master.port, 'runid', RUN_ID],
     ...[
       'flags',
-      flagsOf(server, master, stage),
+      flagsOf(server, master, scheduler),
       'role-reported',
       'master',
       'config-epoch',
       master.configEpoch,
     ],
-    ...['num-slaves', replicasOf(masterOf(server, master, stage), stage).length],
-    ...['num-other-sentinels', othersOf(server, master, stage).length, 'quorum', master.quorum],
+    ...['num-slaves', replicasOf(masterOf(server, master, scheduler), scheduler).length],
+    ...['num-other-sentinels', peerSentinelsOf(server, master, scheduler).length, 'quorum', master.quorum],
     ...['failover-timeout', master.failoverTimeoutMs, 'parallel-syncs', master.parallelSyncs],
   ];
 }
 
-function quorumOf(server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler): Reply {
-  const usable = othersOf(server, master, stage).length + 1;
+function ckquorumReply(server: RunningSentinel, master: MonitoredMaster, scheduler: StartupScheduler): Reply {
+  const usable = peerSentinelsOf(server, master, scheduler).length + 1;
   return usable >= master.quorum
     ? {
         kind: 'status',
@@ -187,7 +203,7 @@ function quorumOf(server: RunningSentinel, master: MonitoredMaster, stage: Start
       );
 }
 
-function placeFields(kind: string, { container, config }: Running): Reply {
+function instanceReply(kind: string, { container, config }: Running): Reply {
   const { address } = container;
   return {
     kind: 'map',
@@ -195,53 +211,60 @@ function placeFields(kind: string, { container, config }: Running): Reply {
   };
 }
 
-type OfMaster = (server: RunningSentinel, master: MonitoredMaster, stage: StartupScheduler) => Reply;
+type MasterHandler = (server: RunningSentinel, master: MonitoredMaster, scheduler: StartupScheduler) => Reply;
 
-const replicas: OfMaster = (server, master, stage) =>
-  list(replicasOf(masterOf(server, master, stage), stage).map((each) => placeFields('slave', each)));
-const master: OfMaster = (server, watched, stage) => ({
+const replicas: MasterHandler = (server, master, scheduler) =>
+  list(
+    replicasOf(masterOf(server, master, scheduler), scheduler).map((each) => instanceReply('slave', each)),
+  );
+const master: MasterHandler = (server, monitored, scheduler) => ({
   kind: 'map',
-  fields: fieldsOf(server, watched, stage),
+  fields: masterFields(server, monitored, scheduler),
 });
-const address: OfMaster = (server, watched) => list([text(announced(server, watched)), text(watched.port)]);
+const address: MasterHandler = (server, monitored) =>
+  list([text(announcedHost(server, monitored)), text(monitored.port)]);
 
-const OF_MASTERS: Readonly<Record<string, OfMaster>> = {
+const MASTER_HANDLERS: Readonly<Record<string, MasterHandler>> = {
   master,
   primary: master,
   replicas,
   slaves: replicas,
-  sentinels: (server, watched, stage) =>
-    list(othersOf(server, watched, stage).map((each) => placeFields('sentinel', each))),
-  ckquorum: quorumOf,
+  sentinels: (server, monitored, scheduler) =>
+    list(peerSentinelsOf(server, monitored, scheduler).map((each) => instanceReply('sentinel', each))),
+  ckquorum: ckquorumReply,
   'get-master-addr-by-name': address,
   'get-primary-addr-by-name': address,
 };
 
-function ofSentinel(words: readonly string[], server: RunningSentinel, stage: StartupScheduler): Reply {
+function sentinelReply(
+  words: readonly string[],
+  server: RunningSentinel,
+  scheduler: StartupScheduler,
+): Reply {
   const { masters } = server.config;
-  const [command = '', about = ''] = words.map((word) => word.toLowerCase());
+  const [command = '', subcommand = ''] = words.map((word) => word.toLowerCase());
   if (command === 'ping') return PONG;
   if (command === 'role') return list([text('sentinel'), list(masters.map((each) => text(each.name)))]);
   if (command === 'info') {
     const lines = masters.map((each, index) => {
-      const status = flagsOf(server, each, stage).startsWith('s_down') ? 'sdown' : 'ok';
-      const others = othersOf(server, each, stage).length + 1;
-      const followers = replicasOf(masterOf(server, each, stage), stage).length;
-      return `master${index}:name=${each.name},status=${status},address=${announced(server, each)}:${each.port},slaves=${followers},sentinels=${others}\r\n`;
+      const status = flagsOf(server, each, scheduler).startsWith('s_down') ? 'sdown' : 'ok';
+      const others = peerSentinelsOf(server, each, scheduler).length + 1;
+      const replicaCount = replicasOf(masterOf(server, each, scheduler), scheduler).length;
+      return `master${index}:name=${each.name},status=${status},address=${announcedHost(server, each)}:${each.port},slaves=${replicaCount},sentinels=${others}\r\n`;
     });
     return text(`# Sentinel\r\nsentinel_masters:${masters.length}\r\n${lines.join('')}`);
   }
   if (command !== 'sentinel') return error(`ERR unknown command '${words[0]}', with args beginning with: `);
-  if (about === 'masters' || about === 'primaries')
-    return list(masters.map((each) => master(server, each, stage)));
-  const answer = lookUp(OF_MASTERS, about);
-  if (answer === undefined) return OK;
-  const watched = masters.find(({ name }) => name === words[2]);
-  if (watched !== undefined) return answer(server, watched, stage);
-  return answer === address ? { kind: 'array', items: null } : NO_SUCH_MASTER;
+  if (subcommand === 'masters' || subcommand === 'primaries')
+    return list(masters.map((each) => master(server, each, scheduler)));
+  const handler = lookUp(MASTER_HANDLERS, subcommand);
+  if (handler === undefined) return OK;
+  const monitored = masters.find(({ name }) => name === words[2]);
+  if (monitored !== undefined) return handler(server, monitored, scheduler);
+  return handler === address ? { kind: 'array', items: null } : NO_SUCH_MASTER;
 }
 
-export function answerOf(server: Running, words: readonly string[], stage: StartupScheduler): Reply {
-  if (server.kind === 'sentinel') return ofSentinel(words, server, stage);
-  return lookUp(OF_REDIS, words[0]?.toLowerCase() ?? '')?.(words, server, stage) ?? OK;
+export function answerOf(server: Running, words: readonly string[], scheduler: StartupScheduler): Reply {
+  if (server.kind === 'sentinel') return sentinelReply(words, server, scheduler);
+  return lookUp(REDIS_HANDLERS, words[0]?.toLowerCase() ?? '')?.(words, server, scheduler) ?? OK;
 }

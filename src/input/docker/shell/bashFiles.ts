@@ -1,4 +1,4 @@
-/** The files of a container as the in-memory shell asks for them. */
+/** Adapts a container's files to the file system interface of the in-memory shell. */
 import { posix } from 'node:path';
 import type { FsStat, IFileSystem } from 'just-bash/browser';
 import {
@@ -17,14 +17,14 @@ import {
 } from '../files.ts';
 import { PATH } from '../image.ts';
 
-/** Files have no times: a run depends on what is in them alone. */
+/** All files have this fixed timestamp, so that a run depends only on their contents. */
 const EPOCH = new Date(0);
 
 function textOf(content: string | Uint8Array): string {
   return typeof content === 'string' ? content : new TextDecoder().decode(content);
 }
 
-/** Null: it is no text, or too large for one. */
+/** Reads a file's text. Null if the file is binary or too large. */
 function readText(files: ContainerFiles, path: string): string | null {
   try {
     return readFile(files, path).text;
@@ -45,7 +45,7 @@ function statOf(files: ContainerFiles, path: string, keepLast: boolean): FsStat 
     mode: isFile && !entry.executable ? 0o644 : 0o755,
     size: isFile ? (readText(files, path)?.length ?? 1) : 0,
     mtime: EPOCH,
-    // Without it `cp` does not dare to write over a file.
+    // Without an identity, `cp` refuses to overwrite a file.
     identity: realPath(files, path, keepLast),
   };
 }
@@ -61,7 +61,7 @@ function copy(files: ContainerFiles, from: string, to: string): void {
   for (const name of namesIn(files, from)) copy(files, posix.join(from, name), posix.join(to, name));
 }
 
-const PROGRAM: FsStat = {
+const PROGRAM_STAT: FsStat = {
   isFile: true,
   isDirectory: false,
   isSymbolicLink: false,
@@ -70,10 +70,10 @@ const PROGRAM: FsStat = {
   mtime: EPOCH,
 };
 
-/** The shell looks for its own commands in /usr/bin. */
-const OWN = '/usr/bin';
-const FOLDERS = [
-  OWN,
+/** The folder in which the in-memory shell looks for its own commands. */
+const SHELL_BIN = '/usr/bin';
+const BIN_FOLDERS = [
+  SHELL_BIN,
   '/usr/local/bin',
   '/usr/sbin',
   '/bin',
@@ -82,38 +82,45 @@ const FOLDERS = [
   '/opt/bitnami/valkey/bin',
 ];
 
-/** The shell finds its own commands at once, and then those of the container. */
+/** Puts the shell's command folder at the front of PATH, before the container's folders. */
 export function withOwnPath(environment: ReadonlyMap<string, string>): Record<string, string> {
-  return { ...Object.fromEntries(environment), PATH: `${OWN}:${environment.get('PATH') ?? PATH}` };
+  return { ...Object.fromEntries(environment), PATH: `${SHELL_BIN}:${environment.get('PATH') ?? PATH}` };
 }
 
 function isProgram(files: ContainerFiles, path: string): boolean {
-  return FOLDERS.includes(posix.dirname(path)) && entryOf(files, path) === null;
+  return BIN_FOLDERS.includes(posix.dirname(path)) && entryOf(files, path) === null;
 }
 
-/** What a path calls: a command of the shell by its own name, or a program that the project has brought along, which nobody here knows. */
-function callOf(name: string, isKnown: boolean): string {
+/**
+ * A stub script for a program file: it calls the shell command of the same name, or fails with `command not
+ * found` for an unknown program.
+ */
+function stubScript(name: string, isKnown: boolean): string {
   return isKnown
-    ? `#!/bin/sh\n${OWN}/${name} "$@"\n`
+    ? `#!/bin/sh\n${SHELL_BIN}/${name} "$@"\n`
     : `#!/bin/sh\necho '${name}: command not found' >&2\nexit 127\n`;
 }
 
-/** Programs are no texts, and have names without an ending. */
-function textAt(files: ContainerFiles, path: string, hasProgram: (name: string) => boolean): string {
+/**
+ * Reads a file. A binary file whose name has no extension counts as a program and is replaced by a stub
+ * script.
+ */
+function readTextOrStub(files: ContainerFiles, path: string, hasProgram: (name: string) => boolean): string {
   const name = posix.basename(path);
   const text = readText(files, path);
   const isProgram = /^[\w-]+$/.test(name) && (text === null || text.startsWith('\x7fELF'));
-  return isProgram ? callOf(name, hasProgram(name)) : readFile(files, path).text;
+  return isProgram ? stubScript(name, hasProgram(name)) : readFile(files, path).text;
 }
 
-/** `hasProgram`: commands of the shell, which have no files. */
+/** Creates the shell's file system. `hasProgram` recognises the shell's commands, which have no files. */
 export function bashFiles(files: ContainerFiles, hasProgram: (name: string) => boolean): IFileSystem {
   const isKnown = (path: string) => isProgram(files, path) && hasProgram(posix.basename(path));
-  const stat = (path: string, keepLast: boolean) => (isKnown(path) ? PROGRAM : statOf(files, path, keepLast));
+  const stat = (path: string, keepLast: boolean) =>
+    isKnown(path) ? PROGRAM_STAT : statOf(files, path, keepLast);
   return {
-    // Called by another path, a command calls itself by its own.
+    // A command invoked by another path is forwarded to its path in /usr/bin.
     readFile: async (path) =>
-      isKnown(path) ? callOf(posix.basename(path), true) : textAt(files, path, hasProgram),
+      isKnown(path) ? stubScript(posix.basename(path), true) : readTextOrStub(files, path, hasProgram),
     readFileBuffer: async (path) => new TextEncoder().encode(readFile(files, path).text),
     writeFile: async (path, content) => writeFile(files, path, textOf(content)),
     appendFile: async (path, content) => {
@@ -141,7 +148,7 @@ export function bashFiles(files: ContainerFiles, hasProgram: (name: string) => b
       remove(files, from);
     },
     resolvePath: (base, path) => posix.resolve(base, path),
-    // Patterns are expanded folder by folder instead.
+    // The shell expands globs folder by folder instead.
     getAllPaths: () => [],
     chmod: async (path, mode) => setExecutable(files, path, (mode & 0o111) !== 0),
     symlink: async (to, path) => makeLink(files, to, path),

@@ -1,4 +1,6 @@
-/** The steps of an image's build that need a shell. What a command of it does to packages or users leaves no trace here. */
+/**
+ * Runs the build steps of an image that need a shell. Commands that manage packages or users have no effect.
+ */
 import { Bash, defineCommand, getCommandNames } from 'just-bash/browser';
 import type { Container } from '../container.ts';
 import type { ContainerFiles, Layer } from '../files.ts';
@@ -9,15 +11,15 @@ import { DOWNLOADERS, download } from './downloads.ts';
 import { mendPatterns } from './patterns.ts';
 import { askBeforeWriting, MAY_WRITE, mayWrite } from './redirections.ts';
 
-/** The first word of each command, as far as one can see it without parsing. */
-function namesIn(script: string): readonly string[] {
+/** The first word of each command in a script, found heuristically without parsing. */
+function commandNamesIn(script: string): readonly string[] {
   const parts = script.replace(/\\\r?\n/g, ' ').split(/&&|\|\|?|[;\n(){}]|\b(?:then|do|else|if|while)\b/);
   return [
     ...new Set(parts.map((part) => part.trim().split(/\s+/)[0]!).filter((name) => /^[\w./-]+$/.test(name))),
   ];
 }
 
-/** The layer with all steps carried out. */
+/** Runs the remaining build steps and returns the resulting layer. */
 export async function finishBuild(container: Container): Promise<Layer> {
   const { build, site } = container;
   const { image } = container.files;
@@ -37,13 +39,15 @@ export async function finishBuild(container: Container): Promise<Layer> {
   for (const step of build) {
     if (step.do === 'copy') copyStep(files, step);
     else {
-      const others = namesIn(step.script).filter((name) => !known.has(name) && !name.includes('/'));
+      const unknownNames = commandNamesIn(step.script).filter(
+        (name) => !known.has(name) && !name.includes('/'),
+      );
       const bash = new Bash({
-        fs: bashFiles(files, (name) => known.has(name) || others.includes(name)),
+        fs: bashFiles(files, (name) => known.has(name) || unknownNames.includes(name)),
         cwd: step.folder,
         env: withOwnPath(step.environment),
         customCommands: [
-          ...others.map((name) => defineCommand(name, async () => result())),
+          ...unknownNames.map((name) => defineCommand(name, async () => result())),
           ...DOWNLOADERS.map((name) =>
             defineCommand(name, async (words, { cwd }) => {
               download(files, name, words, cwd, site.version ?? undefined);

@@ -1,11 +1,14 @@
-/** Commands of a container's scripts that the in-memory shell does not have, or has otherwise. */
+/**
+ * Commands for container scripts that the in-memory shell lacks or implements differently, such as DNS
+ * lookups and envsubst.
+ */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import type { Container, Order } from '../container.ts';
 import { checkReplaceable } from '../files.ts';
 import { TOOLS } from './tools.ts';
 
-type Run = (
+type CommandHandler = (
   args: readonly string[],
   context: CommandContext,
   container: Container,
@@ -21,8 +24,11 @@ function inputOf(context: CommandContext): string {
   );
 }
 
-/** Replaces variables as gettext's envsubst does: only `$NAME` and `${NAME}`, and only those named in its argument. */
-export const envsubst: Run = ([format], context) => {
+/**
+ * Substitutes variables like gettext's envsubst: only `$NAME` and `${NAME}`, and only those listed in the
+ * argument if there is one.
+ */
+export const envsubst: CommandHandler = ([format], context) => {
   const wanted =
     format === undefined ? null : [...format.matchAll(/\$\{?(\w+)\}?/g)].map((match) => match[1]);
   const text = inputOf(context).replace(/\$(?:\{(\w+)\}|([A-Za-z_]\w*))/g, (whole, braced, bare) => {
@@ -32,12 +38,14 @@ export const envsubst: Run = ([format], context) => {
   return result(text);
 };
 
-/** `redis-cli -h r2 -p 6380 replicaof r1 6379`; null: something else. */
+/**
+ * Parses redis-cli arguments such as `-h r2 -p 6380 replicaof r1 6379`. Null if the command is not REPLICAOF.
+ */
 export function orderIn(args: readonly string[]): Order | null {
-  const at = args.findIndex((word) => /^(?:replicaof|slaveof)$/i.test(word));
-  if (at === -1) return null;
+  const index = args.findIndex((word) => /^(?:replicaof|slaveof)$/i.test(word));
+  if (index === -1) return null;
   const option = (name: string) => args[args.indexOf(name) + 1] ?? '';
-  const [host = '', port = ''] = args.slice(at + 1);
+  const [host = '', port = ''] = args.slice(index + 1);
   return {
     host: args.includes('-h') ? option('-h') : '',
     port: args.includes('-p') ? Number(option('-p')) : REDIS_PORT,
@@ -45,7 +53,7 @@ export function orderIn(args: readonly string[]): Order | null {
   };
 }
 
-/** All addresses of a name: that of a service with several containers has one for each. */
+/** Resolves a hostname to all its addresses; a service with several containers has one for each. */
 function addressesOf(name: string, { site, hosts, hostname, address }: Container): readonly string[] {
   if (name === hostname || name === 'localhost') return [name === hostname ? address : '127.0.0.1'];
   const extra = site.extraHosts.get(name);
@@ -53,21 +61,24 @@ function addressesOf(name: string, { site, hosts, hostname, address }: Container
   return /^\d+(\.\d+){3}$/.test(name) ? [name] : (hosts.get(name) ?? []);
 }
 
-function firstName(args: readonly string[]): string {
+function firstOperand(args: readonly string[]): string {
   return args.filter((word) => !/^[-+@]/.test(word))[0] ?? '';
 }
 
-/** The name of a container with that address, as Docker tells it: `project-redis-1.project_default`. */
-function nameOfAddress(address: string, { hosts, fullName, address: own }: Container): string | null {
-  if (address === own) return fullName;
+/**
+ * Reverse DNS lookup as Docker answers it, such as `project-redis-1.project_default`. Null for an unknown
+ * address.
+ */
+function reverseLookup(address: string, { hosts, fullName, address: ownAddress }: Container): string | null {
+  if (address === ownAddress) return fullName;
   return [...hosts].find(([, known]) => known.includes(address))?.[0] ?? null;
 }
 
-const nslookup: Run = (args, _, container) => {
-  const name = firstName(args);
+const nslookup: CommandHandler = (args, _, container) => {
+  const name = firstOperand(args);
   if (/^\d+(\.\d+){3}$/.test(name)) {
     const reverse = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
-    const known = nameOfAddress(name, container);
+    const known = reverseLookup(name, container);
     return known === null
       ? result('', 1, `** server can't find ${reverse}: NXDOMAIN\n`)
       : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n${reverse}\tname = ${known}\n\n`);
@@ -79,21 +90,21 @@ const nslookup: Run = (args, _, container) => {
     : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nNon-authoritative answer:\n${found}\n`);
 };
 
-const getent: Run = ([base, ...names], _, container) => {
-  if (base !== 'hosts' && base !== 'ahosts' && base !== 'ahostsv4') return result('', 2);
-  const name = firstName(names);
+const getent: CommandHandler = ([database, ...names], _, container) => {
+  if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4') return result('', 2);
+  const name = firstOperand(names);
   const addresses = addressesOf(name, container);
-  const kind = base === 'hosts' ? '' : 'STREAM ';
+  const kind = database === 'hosts' ? '' : 'STREAM ';
   const lines = addresses.map((address) => `${address.padEnd(15)} ${kind}${name}\n`);
   return result(lines.join(''), lines.length === 0 ? 2 : 0);
 };
 
-const dig: Run = (args, _, container) => {
-  const addresses = addressesOf(firstName(args.filter((word) => !/^(A|AAAA|IN)$/.test(word))), container);
+const dig: CommandHandler = (args, _, container) => {
+  const addresses = addressesOf(firstOperand(args.filter((word) => !/^(A|AAAA|IN)$/.test(word))), container);
   return result(addresses.map((address) => `${address}\n`).join(''));
 };
 
-const ping: Run = (args, _, container) => {
+const ping: CommandHandler = (args, _, container) => {
   const name = args.filter((word) => !/^-|^\d+$/.test(word))[0] ?? '';
   const [address] = addressesOf(name, container);
   return address === undefined
@@ -103,16 +114,16 @@ const ping: Run = (args, _, container) => {
       );
 };
 
-const hostname: Run = ([option], _, container) =>
+const hostname: CommandHandler = ([option], _, container) =>
   result(`${/^-[iI]$/.test(option ?? '') ? container.address : container.hostname}\n`);
 
-const id: Run = ([option]) =>
+const id: CommandHandler = ([option]) =>
   result(
     option === undefined ? 'uid=0(root) gid=0(root) groups=0(root)\n' : /n/.test(option) ? 'root\n' : '0\n',
   );
 
-/** `sed -i` writes a new file and renames it: what is mounted as a single file stays as it is. */
-const sed: Run = async (args, context, container) => {
+/** `sed -i` writes a new file and renames it, so it fails on a single-file mount. */
+const sed: CommandHandler = async (args, context, container) => {
   const inPlace = args.some((word) => /^-[a-zA-Z]*i|^--in-place/.test(word));
   for (const word of inPlace ? args : []) {
     const path = context.fs.resolvePath(context.cwd, word);
@@ -128,16 +139,16 @@ const sed: Run = async (args, context, container) => {
   return context.origCommand!([...args]);
 };
 
-const nothing: Run = () => result();
+const noop: CommandHandler = () => result();
 
-/** Whether a container has a command: by the text of what its image installs. */
-type Has = (container: Container) => boolean;
+/** Whether a container has a command, judged from its base image and its RUN steps. */
+type IsAvailable = (container: Container) => boolean;
 
-const always: Has = () => true;
-export const inAlpine: Has = ({ isAlpine, installed }) =>
+const always: IsAvailable = () => true;
+export const inAlpine: IsAvailable = ({ isAlpine, installed }) =>
   isAlpine || /dnsutils|bind-tools|busybox|iputils|netcat|nmap-ncat/.test(installed);
 
-export const COMMANDS: readonly (readonly [string, Run, Has])[] = [
+export const COMMANDS: readonly (readonly [string, CommandHandler, IsAvailable])[] = [
   ...TOOLS,
   ['getent', getent, always],
   ['hostname', hostname, always],
@@ -149,6 +160,6 @@ export const COMMANDS: readonly (readonly [string, Run, Has])[] = [
   ['dig', dig, ({ installed }) => /dnsutils|bind-tools|bind9/.test(installed)],
   ['envsubst', envsubst, ({ installed }) => /gettext/.test(installed)],
   ...['chown', 'chgrp', 'trap', 'umask', 'ulimit', 'sysctl', 'sync', 'logger', 'setcap'].map(
-    (name) => [name, nothing, always] as const,
+    (name) => [name, noop, always] as const,
   ),
 ];

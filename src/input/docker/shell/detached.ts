@@ -1,19 +1,22 @@
-/** Terminals without anybody in front of them, in which people leave servers running: tmux, screen. */
+/** Support for scripts that leave servers running in a detached tmux or screen session. */
 import { quoted } from '../../../util/text/shellCommand.ts';
 
-/** Options that are followed by a value. */
-const WITH_VALUE: Readonly<Record<string, RegExp>> = {
+/** Matches the options that take a value. */
+const VALUE_OPTIONS: Readonly<Record<string, RegExp>> = {
   tmux: /^-[a-z]*[scnteFxyLSf]$/,
   screen: /^-[a-zA-Z]*[SctTeshp]$/,
 };
 
-export const TERMINALS = Object.keys(WITH_VALUE);
+export const TERMINALS = Object.keys(VALUE_OPTIONS);
 
-/** What `tmux new -d -s name "redis-server ..."` runs in the terminal; empty: a shell that nobody types into. */
-export function commandIn(terminal: string, args: readonly string[]): string {
+/**
+ * The command that `tmux new -d -s name "redis-server ..."` runs in the session. Empty if the session is only
+ * an idle shell.
+ */
+export function commandIn(multiplexer: string, args: readonly string[]): string {
   const words = args.filter(
-    (word, at) => !word.startsWith('-') && !WITH_VALUE[terminal]!.test(args[at - 1] ?? ''),
+    (word, index) => !word.startsWith('-') && !VALUE_OPTIONS[multiplexer]!.test(args[index - 1] ?? ''),
   );
-  const own = terminal === 'tmux' ? words.slice(1) : words;
-  return own.length === 1 ? own[0]! : own.map(quoted).join(' ');
+  const command = multiplexer === 'tmux' ? words.slice(1) : words;
+  return command.length === 1 ? command[0]! : command.map(quoted).join(' ');
 }

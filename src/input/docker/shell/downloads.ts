@@ -1,4 +1,7 @@
-/** What the build of an image gets from the net: Redis' own configuration files are known here, all else is left out. */
+/**
+ * Emulates downloads during an image build. Only the upstream redis.conf and sentinel.conf are provided;
+ * other URLs are ignored.
+ */
 import { posix } from 'node:path';
 import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
 import type { ContainerFiles } from '../files.ts';
@@ -7,7 +10,10 @@ import { releasedFile } from '../packagedFiles.ts';
 
 export const DOWNLOADERS = ['wget', 'curl'];
 
-/** `wget https://.../redis.conf -O /etc/redis.conf`, `curl -fsSL https://.../sentinel.conf -o sentinel.conf` */
+/**
+ * Handles `wget https://.../redis.conf -O /etc/redis.conf` and `curl -fsSL https://.../sentinel.conf -o
+ * sentinel.conf`.
+ */
 export function download(
   files: ContainerFiles,
   program: string,
@@ -18,7 +24,7 @@ export function download(
   const name = words.flatMap((word) => /^https?:.*\/((?:redis|sentinel)\.conf)$/.exec(word)?.[1] ?? [])[0];
   if (name === undefined) return;
   const option = program === 'wget' ? /^(?:-\w*O|--output-document)$/ : /^(?:-\w*o|--output)$/;
-  const place = words.findIndex((word) => option.test(word));
-  const target = place === -1 ? name : (words[place + 1] ?? name);
+  const index = words.findIndex((word) => option.test(word));
+  const target = index === -1 ? name : (words[index + 1] ?? name);
   writeFile(files, posix.resolve(folder, target), releasedFile(name as 'redis.conf', server));
 }

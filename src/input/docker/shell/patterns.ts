@@ -1,14 +1,17 @@
-/** The in-memory shell takes the `!` of `[!a-z]` for one of the characters; `[^a-z]` it understands. */
+/**
+ * A shell plugin that rewrites `[!a-z]` to `[^a-z]` in globs, because the in-memory shell treats the `!` as a
+ * literal character.
+ */
 import { isNode, type Plugin, type Script } from './syntax.ts';
 
-function mended(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(mended);
+function fixNegations(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(fixNegations);
   if (!isNode(value)) return value;
   if (value.type === 'Glob') return { ...value, pattern: String(value.pattern).replaceAll('[!', '[^') };
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, mended(part)]));
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, fixNegations(part)]));
 }
 
 export const mendPatterns: Plugin = {
   name: 'patterns',
-  transform: ({ ast }) => ({ ast: mended(ast) as Script }),
+  transform: ({ ast }) => ({ ast: fixNegations(ast) as Script }),
 };

@@ -1,6 +1,7 @@
 /**
- * The in-memory shell ends a whole script where a file cannot be written. In a real one the command before the `>` alone fails:
- * here another one goes first, and asks.
+ * A shell plugin for failing output redirections. The in-memory shell aborts the whole script if a file
+ * cannot be written, while a real shell fails only that command. The plugin inserts a write check before each
+ * such command.
  */
 import type { Bash, CommandContext, ExecResult } from 'just-bash/browser';
 import { type ContainerFiles, checkWrite, FileError } from '../files.ts';
@@ -9,21 +10,26 @@ import { isNode, type Node, type Plugin, type Script } from './syntax.ts';
 
 export const MAY_WRITE = 'may-write';
 
-const WRITING = /^(?:>|>>|>\||&>|&>>)$/;
+const OUTPUT_OPERATOR = /^(?:>|>>|>\||&>|&>>)$/;
 
-/** The files that a command writes its output into, as words. */
+/** The targets of a command's output redirections, as AST words. */
 function targetsOf({ type, redirections }: Node): readonly unknown[] {
   if (type === 'FunctionDef' || !Array.isArray(redirections)) return [];
-  return redirections.filter(({ operator }) => WRITING.test(operator)).map(({ target }) => target);
+  return redirections.filter(({ operator }) => OUTPUT_OPERATOR.test(operator)).map(({ target }) => target);
 }
 
-/** `{ may-write FILE && COMMAND; }` in place of what redirects its output to FILE. */
-function asked(value: unknown, question: (targets: readonly unknown[], command: Node) => Node): unknown {
-  if (Array.isArray(value)) return value.map((item) => asked(item, question));
+/** Wraps each command that redirects its output to FILE as `{ may-write FILE && COMMAND; }`. */
+function withWriteChecks(
+  value: unknown,
+  guard: (targets: readonly unknown[], command: Node) => Node,
+): unknown {
+  if (Array.isArray(value)) return value.map((item) => withWriteChecks(item, guard));
   if (!isNode(value)) return value;
-  const inner = Object.fromEntries(Object.entries(value).map(([key, part]) => [key, asked(part, question)]));
+  const inner = Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [key, withWriteChecks(part, guard)]),
+  );
   const targets = targetsOf(value);
-  return targets.length === 0 ? inner : question(targets, inner);
+  return targets.length === 0 ? inner : guard(targets, inner);
 }
 
 export function askBeforeWriting(bash: Bash): Plugin {
@@ -33,7 +39,7 @@ export function askBeforeWriting(bash: Bash): Plugin {
   const [group] = pipeline!.commands as unknown as { readonly body: Script['statements'] }[];
   const [body] = group!.body;
   const [first, second] = body!.pipelines;
-  const question = (args: readonly unknown[], command: Node): Node => ({
+  const guard = (args: readonly unknown[], command: Node): Node => ({
     ...group,
     body: [
       {
@@ -47,11 +53,11 @@ export function askBeforeWriting(bash: Bash): Plugin {
   });
   return {
     name: 'redirections',
-    transform: ({ ast }) => ({ ast: asked(ast, question) as Script }),
+    transform: ({ ast }) => ({ ast: withWriteChecks(ast, guard) as Script }),
   };
 }
 
-/** As a shell says it. */
+/** A real shell's messages for these errors. */
 const REASONS: Readonly<Partial<Record<FileError['code'], string>>> = {
   ENOENT: 'Directory nonexistent',
   EROFS: 'Read-only file system',

@@ -1,4 +1,4 @@
-/** redis-cli in a script of a container: it asks the servers that have started by then. */
+/** Emulates redis-cli in a container's start script. It queries the servers that have started so far. */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { logIn, needsNoAuth } from '../../../../models/acl/access.ts';
 import { errorReply, OK, PONG, type Reply } from '../../../../models/commands.ts';
@@ -11,46 +11,49 @@ import { answerOf } from './answers.ts';
 import type { Running } from './running.ts';
 import type { Player, StartupScheduler } from './stage.ts';
 
-/** Who asks, and how. */
+/** The script that makes a connection, and its execution state. */
 export interface Asker {
   readonly container: Container;
-  readonly stage: StartupScheduler;
-  readonly player: Player;
-  /** It runs beside a server that starts after it here, as the shell knows no `&`. */
+  readonly scheduler: StartupScheduler;
+  readonly state: Player;
+  /**
+   * Whether the caller is a background job. The in-memory shell runs such a job first, so the server that it
+   * targets may start later.
+   */
   readonly isInBackground: boolean;
-  /** Ends a script that would ask for ever. */
+  /** Ends a script that would retry forever. */
   readonly giveUp: () => Promise<ExecResult>;
 }
 
-/** How a connection is made changes nothing of what is answered. */
+/** Drops the TLS options, which do not affect the replies. */
 function withoutTls(args: readonly string[]): readonly string[] {
   const withValue = /^--(?:cacert|cacertdir|cert|key|sni|tls-ciphers|tls-ciphersuites)$/;
   return args.filter(
-    (word, at) =>
-      !/^--(?:tls|insecure)$/.test(word) && !withValue.test(word) && !withValue.test(args[at - 1] ?? ''),
+    (word, index) =>
+      !/^--(?:tls|insecure)$/.test(word) && !withValue.test(word) && !withValue.test(args[index - 1] ?? ''),
   );
 }
 
-/** `-t 1` came with 7.2. */
+/** Drops the `-t <seconds>` option if the image's redis-cli supports it (7.2 and later). */
 function withoutTimeout(args: readonly string[], { site }: Container): readonly string[] {
-  const at = args.indexOf('-t');
-  const isOption = (at !== -1 && args.slice(0, at).some((word) => word.startsWith('-'))) || at === 0;
-  return isOption && isFrom(site.version ?? undefined, '7.2') ? args.toSpliced(at, 2) : args;
+  const index = args.indexOf('-t');
+  const isOption = (index !== -1 && args.slice(0, index).some((word) => word.startsWith('-'))) || index === 0;
+  return isOption && isFrom(site.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
 }
 
-/** What every server says in time. */
-function usual([name = '']: readonly string[]): Reply {
+/** The reply that any healthy server eventually gives; used if the actual server is not known. */
+function genericReply([name = '']: readonly string[]): Reply {
   if (/^ping$/i.test(name)) return PONG;
   return /^info$/i.test(name) ? { kind: 'bulk', text: 'role:master\r\nloading:0\r\n' } : OK;
 }
 
-/** Whether there is somebody who answers; `null` stands for one of whom nothing else is known. */
-export function isAnswered(found: Running | Awaited | null): found is Running | null {
-  return found === null || 'config' in found;
+/** Whether a connection succeeds. Null stands for a server that is not modelled and is assumed to answer. */
+export function isAnswered(target: Running | Awaited | null): target is Running | null {
+  return target === null || 'config' in target;
 }
 
-/** Says who it is, as far as it does; the refusal, if there is one. */
-function greet({ config }: Running, { user, password }: CliOptions): string {
+/** Sends AUTH if a password is given. Returns the error message, or an empty string if there is none. */
+function authenticate({ config }: Running, { user, password }: CliOptions): string {
   if (password === null) return '';
   const answer = logIn(config, { kind: 'AUTH', user, password });
   return 'refusal' in answer && answer.refusal.kind === 'error' ? answer.refusal.text : '';
@@ -61,11 +64,11 @@ const NOAUTH = errorReply('NOAUTH Authentication required.');
 export async function redisCli(
   args: readonly string[],
   context: CommandContext,
-  asker: Asker,
+  client: Asker,
 ): Promise<ExecResult> {
-  const { container, stage, player } = asker;
-  const plain = withoutTimeout(withoutTls(args), container);
-  const parsed = parseCli(plain, context.exportedEnv?.REDISCLI_AUTH);
+  const { container, scheduler, state } = client;
+  const cliArgs = withoutTimeout(withoutTls(args), container);
+  const parsed = parseCli(cliArgs, context.exportedEnv?.REDISCLI_AUTH);
   if ('problem' in parsed) return { stdout: '', stderr: `${parsed.problem}\n`, exitCode: 1 };
   if ('unsimulated' in parsed) return { stdout: '', stderr: '', exitCode: 0 };
   const { options } = parsed;
@@ -76,27 +79,27 @@ export async function redisCli(
     parsed.words.length > 0
       ? [options.lastFromInput ? [...parsed.words, stdin] : parsed.words]
       : linesOf(stdin).flatMap(({ words }) => (words === null ? [] : [words]));
-  player.hasAsked = true;
-  const found = await stage.ask(container, host, port);
+  state.hasUsedCli = true;
+  const target = await scheduler.connect(container, host, port);
   const format = options.format ?? 'raw';
   const print = (answer: (words: readonly string[]) => Reply) =>
     commands.map((words) => answerText(answer(words), words, format)).join('');
-  const isLater = asker.isInBackground && !isAnswered(found) && found.why !== 'unknown';
-  if (found === null || isLater) return { stdout: print(usual), stderr: '', exitCode: 0 };
-  if (!isAnswered(found)) {
-    player.asked = found;
-    if (stage.isPointless(player, host, port)) return asker.giveUp();
+  const startsLater = client.isInBackground && !isAnswered(target) && target.why !== 'unknown';
+  if (target === null || startsLater) return { stdout: print(genericReply), stderr: '', exitCode: 0 };
+  if (!isAnswered(target)) {
+    state.lastQuery = target;
+    if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();
     const reason =
-      found.why === 'unknown' || found.why === 'not-started'
+      target.why === 'unknown' || target.why === 'not-started'
         ? 'Name or service not known'
         : 'Connection refused';
     return { stdout: '', stderr: `Could not connect to Redis at ${host}:${port}: ${reason}\n`, exitCode: 1 };
   }
-  const refusal = greet(found, options);
-  const isWelcome = needsNoAuth(found.config) || (options.password !== null && refusal === '');
-  const stdout = print((words) => (isWelcome ? answerOf(found, words, stage) : NOAUTH));
-  const what = stdout.trim().split('\n')[0]!;
-  player.asked = { host, port, container: found.container.site.name, why: 'answers', what };
-  if (stage.isPointless(player, host, port)) return asker.giveUp();
-  return { stdout, stderr: refusal === '' ? '' : `AUTH failed: ${refusal}\n`, exitCode: 0 };
+  const authError = authenticate(target, options);
+  const isAuthenticated = needsNoAuth(target.config) || (options.password !== null && authError === '');
+  const stdout = print((words) => (isAuthenticated ? answerOf(target, words, scheduler) : NOAUTH));
+  const firstLine = stdout.trim().split('\n')[0]!;
+  state.lastQuery = { host, port, container: target.container.site.name, why: 'answers', what: firstLine };
+  if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();
+  return { stdout, stderr: authError === '' ? '' : `AUTH failed: ${authError}\n`, exitCode: 0 };
 }

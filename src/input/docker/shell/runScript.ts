@@ -1,4 +1,4 @@
-/** Runs the scripts of a container in an in-memory shell, up to the servers that they start. */
+/** Runs a container's start script in an in-memory shell and records the servers that it starts. */
 import {
   Bash,
   type CommandContext,
@@ -29,57 +29,62 @@ import { askBeforeWriting, MAY_WRITE, mayWrite } from './redirections.ts';
 import { type Asker, redisCli } from './redisCli.ts';
 import type { Player, StartupScheduler } from './stage.ts';
 
-/** A script that starts a server needs a few hundred. */
+/** Execution limits. A typical start script needs a few hundred commands. */
 const LIMITS = { maxCommandCount: 10_000, maxLoopIterations: 500, maxCallDepth: 100 };
-const ENDLESS = /too many|increase executionLimits|maximum .* exceeded|limit exceeded/i;
+const LIMIT_EXCEEDED = /too many|increase executionLimits|maximum .* exceeded|limit exceeded/i;
 
-/** What looks after a server in the background does the same again and again, and so does who waits when all have started. */
-const ROUNDS_MAX = 50;
+/**
+ * Iteration limit for loops that only repeat themselves: background watchdog loops, and wait loops after all
+ * containers have started.
+ */
+const MAX_LOOP_ROUNDS = 50;
 
-/** A script that has slept for so long beside its servers only looks after them. */
-const STARTED_AFTER_S = 60;
-const UNITS_S: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
+/**
+ * A script that has started a server and slept this many seconds in total is assumed to only supervise it.
+ */
+const SUPERVISING_AFTER_S = 60;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
 
-/** `sleep 5`, `sleep 1.5m`, `sleep infinity` */
-function secondsOf(time: string): number {
+/** Parses a `sleep` argument such as `5`, `1.5m` or `infinity`. */
+function parseSleepSeconds(time: string): number {
   if (/^inf/.test(time)) return Infinity;
   const [, amount = '0', unit = ''] = /^([\d.]+)([smhd]?)$/.exec(time) ?? [];
-  return Number(amount) * UNITS_S[unit]!;
+  return Number(amount) * SECONDS_PER_UNIT[unit]!;
 }
 
-/** The same day for every run, in Unix seconds. */
-const TODAY_S = 1_735_689_600;
+/** The fixed start time of every run, in Unix seconds. */
+const START_TIME_S = 1_735_689_600;
 
-/** A script while it runs. */
-interface Run {
+/** The state of a running script. */
+interface ScriptRun {
   readonly container: Container;
-  readonly stage: StartupScheduler;
-  readonly player: Player;
+  readonly scheduler: StartupScheduler;
+  readonly state: Player;
   readonly servers: StartedServer[];
   readonly orders: Order[];
   readonly questions: Set<string>;
-  /** How many `&` deep it is. */
+  /** The nesting depth of `&` background jobs. */
   background: number;
-  /** Of loops that may never end. */
+  /** Iterations so far of loops that may never end. */
   rounds: number;
-  /** How long it has slept, in s. */
+  /** Total time slept, in seconds. */
   sleptS: number;
-  /** The script waits, for good. */
-  readonly rest: () => Promise<ExecResult>;
-  /** It waits for somebody who never comes. */
-  isInVain: boolean;
+  /** Blocks the script permanently; the returned promise never resolves. */
+  readonly blockForever: () => Promise<ExecResult>;
+  /** Whether the script was stopped while waiting for something that will never happen. */
+  gaveUp: boolean;
 }
 
-function askerOf(run: Run): Asker {
-  const { container, stage, player, background, rest } = run;
+function clientOf(run: ScriptRun): Asker {
+  const { container, scheduler, state, background, blockForever } = run;
   const giveUp = () => {
-    run.isInVain = true;
-    return rest();
+    run.gaveUp = true;
+    return blockForever();
   };
-  return { container, stage, player, isInBackground: background > 0, giveUp };
+  return { container, scheduler, state, isInBackground: background > 0, giveUp };
 }
 
-function callOf(words: readonly string[], context: CommandContext, { container }: Run): Call {
+function invocationOf(words: readonly string[], context: CommandContext, { container }: ScriptRun): Call {
   const input = new TextDecoder().decode(
     Uint8Array.from(String(context.stdin ?? ''), (letter) => letter.charCodeAt(0)),
   );
@@ -87,19 +92,22 @@ function callOf(words: readonly string[], context: CommandContext, { container }
   return { words, environment, folder: context.cwd, isRoot: container.call.isRoot, input };
 }
 
-function serve(run: Run, call: Call): Promise<ExecResult> | ExecResult {
+function startServer(run: ScriptRun, call: Call): Promise<ExecResult> | ExecResult {
   const server = serverOf(call, run.container.files);
   run.servers.push(server);
-  run.stage.serve(run.player, server);
-  return run.background > 0 || isDaemon(server) ? result() : run.rest();
+  run.scheduler.addServer(run.state, server);
+  return run.background > 0 || isDaemon(server) ? result() : run.blockForever();
 }
 
-function scriptOf(words: readonly string[]): string {
+function quoteCommand(words: readonly string[]): string {
   return words.map(quoted).join(' ');
 }
 
-/** dash and busybox differ in what `echo "a\n"` prints. */
-function scriptWords(
+/**
+ * Builds the command that runs a script. Emulates dash, whose `echo` expands backslash escapes, unlike bash
+ * and BusyBox.
+ */
+function bashCommandOf(
   shell: string,
   text: string,
   name: string,
@@ -107,72 +115,78 @@ function scriptWords(
   isAlpine: boolean,
 ): string {
   const isDash = shell !== 'bash' && !isAlpine;
-  return scriptOf(['bash', '-c', `${isDash ? 'shopt -s xpg_echo\n' : ''}${text}`, name, ...args]);
+  return quoteCommand(['bash', '-c', `${isDash ? 'shopt -s xpg_echo\n' : ''}${text}`, name, ...args]);
 }
 
-async function program(run: Run, words: readonly string[], context: CommandContext): Promise<ExecResult> {
-  const step = follow(run.container, callOf(words, context, run), true);
-  if (step.do === 'serve') return serve(run, step.call);
+async function runProgram(
+  run: ScriptRun,
+  words: readonly string[],
+  context: CommandContext,
+): Promise<ExecResult> {
+  const step = follow(run.container, invocationOf(words, context, run), true);
+  if (step.do === 'serve') return startServer(run, step.call);
   const { cwd } = context;
   if (step.do === 'script') {
     const { environment, folder, words: args } = step.call;
     const env = Object.fromEntries(environment);
-    const text = scriptWords(step.shell, step.text, step.name, args, run.container.isAlpine);
+    const text = bashCommandOf(step.shell, step.text, step.name, args, run.container.isAlpine);
     return context.exec!(text, { cwd: folder, env });
   }
   const { failure } = step;
   if (failure.why === 'ended') return result('', failure.status, `${failure.message}\n`);
   if (failure.why === 'endless') return result('', 1, 'calls itself\n');
-  // `gosu redis mkdir ...`: a command of the shell after all.
-  const rest = words.slice(words.indexOf(failure.program));
-  return rest.length === words.length && rest[0] === words[0]
+  // A wrapper may call one of the shell's own commands, as in `gosu redis mkdir ...`.
+  const innerCommand = words.slice(words.indexOf(failure.program));
+  return innerCommand.length === words.length && innerCommand[0] === words[0]
     ? result('', 127, `${failure.program}: not found\n`)
-    : context.exec!(scriptOf(rest), { cwd });
+    : context.exec!(quoteCommand(innerCommand), { cwd });
 }
 
-/** What runs in a terminal of its own goes on beside the script. */
-async function detach(run: Run, script: string, { cwd, exec }: CommandContext): Promise<ExecResult> {
+/** Runs the command of a tmux or screen session as a background job. */
+async function detach(run: ScriptRun, script: string, { cwd, exec }: CommandContext): Promise<ExecResult> {
   run.background++;
   await exec!(script, { cwd });
   run.background--;
   return result();
 }
 
-function commandsOf(run: Run): CustomCommand[] {
+function commandsOf(run: ScriptRun): CustomCommand[] {
   const { container } = run;
   const define = (
     name: string,
-    act: (args: string[], context: CommandContext) => ExecResult | Promise<ExecResult>,
-  ) => defineCommand(name, async (args, context) => act(args, context));
+    handler: (args: string[], context: CommandContext) => ExecResult | Promise<ExecResult>,
+  ) => defineCommand(name, async (args, context) => handler(args, context));
   return [
     ...PROGRAM_NAMES.filter((name) => name !== 'bash' && name !== 'env').map((name) =>
-      define(name, (args, context) => program(run, [name, ...args], context)),
+      define(name, (args, context) => runProgram(run, [name, ...args], context)),
     ),
-    // The shell's own does all but read a script from its input.
+    // The shell's own `bash` handles everything except a script on standard input.
     define('bash', (args, context) =>
-      readsInput(args) ? program(run, ['bash', ...args], context) : context.origCommand!(args),
+      readsInput(args) ? runProgram(run, ['bash', ...args], context) : context.origCommand!(args),
     ),
     define('tail', (args, context) =>
-      args.some((word) => /^-[a-z]*[fF]|^--follow/.test(word)) ? run.rest() : context.origCommand!(args),
+      args.some((word) => /^-[a-z]*[fF]|^--follow/.test(word))
+        ? run.blockForever()
+        : context.origCommand!(args),
     ),
     define('sleep', async (times) => {
-      const seconds = times.reduce((sum, time) => sum + secondsOf(time), 0);
+      const seconds = times.reduce((sum, time) => sum + parseSleepSeconds(time), 0);
       run.sleptS += seconds;
-      const isWatching = run.servers.length > 0 && run.sleptS >= STARTED_AFTER_S;
-      if (isWatching || run.sleptS === Infinity) return run.rest();
-      if (run.stage.isOver && ++run.rounds > ROUNDS_MAX) return askerOf(run).giveUp();
-      // What is in the background sleeps beside the others.
-      if (run.background === 0) await run.stage.pass(seconds);
+      const isSupervising = run.servers.length > 0 && run.sleptS >= SUPERVISING_AFTER_S;
+      if (isSupervising || run.sleptS === Infinity) return run.blockForever();
+      if (run.scheduler.isFinished && ++run.rounds > MAX_LOOP_ROUNDS) return clientOf(run).giveUp();
+      // A background job sleeps concurrently, so it does not advance the script's clock.
+      if (run.background === 0) await run.scheduler.sleep(seconds);
       return result();
     }),
     define('date', (args, context) => {
-      const now = ['-d', `@${TODAY_S + Math.floor(run.stage.nowS)}`];
+      const now = ['-d', `@${START_TIME_S + Math.floor(run.scheduler.nowS)}`];
       return context.origCommand!(args.includes('-d') ? args : [...now, ...args]);
     }),
     define(MAY_WRITE, async (paths, context) => {
       for (const path of paths) {
         const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(path) ?? [];
-        if (host !== undefined && !(await canConnect(host, Number(port), askerOf(run)))) {
+        if (host !== undefined && !(await canConnect(host, Number(port), clientOf(run)))) {
           return result('', 1, `connect: Connection refused\n${path}: Connection refused\n`);
         }
       }
@@ -181,19 +195,19 @@ function commandsOf(run: Run): CustomCommand[] {
     ...['redis-cli', 'valkey-cli'].map((name) =>
       define(name, async (args, context) => {
         run.questions.add([...args, context.exportedEnv?.REDISCLI_AUTH].join(' '));
-        const answer = await redisCli(args, context, askerOf(run));
-        const order = answer.exitCode === 0 ? orderIn(args) : null;
-        if (order !== null) run.orders.push(order);
-        return answer;
+        const reply = await redisCli(args, context, clientOf(run));
+        const replicaof = reply.exitCode === 0 ? orderIn(args) : null;
+        if (replicaof !== null) run.orders.push(replicaof);
+        return reply;
       }),
     ),
-    ...(inAlpine(container) ? [define('nc', (args) => netcat(args, askerOf(run)))] : []),
-    define(WAIT, () => (run.servers.length > 0 ? run.rest() : result())),
+    ...(inAlpine(container) ? [define('nc', (args) => netcat(args, clientOf(run)))] : []),
+    define(WAIT, () => (run.servers.length > 0 ? run.blockForever() : result())),
     define(BACKGROUND, () => {
       run.background++;
       return result();
     }),
-    define(GOES_ON, () => result('', ++run.rounds > ROUNDS_MAX ? 1 : 0)),
+    define(GOES_ON, () => result('', ++run.rounds > MAX_LOOP_ROUNDS ? 1 : 0)),
     define(FOREGROUND, () => {
       run.background--;
       return result();
@@ -201,32 +215,39 @@ function commandsOf(run: Run): CustomCommand[] {
     ...TERMINALS.filter((name) => container.installed.includes(name)).map((name) =>
       define(name, (args, context) => detach(run, commandIn(name, args), context)),
     ),
-    ...COMMANDS.filter(([, , has]) => has(container)).map(([name, act]) =>
-      define(name, (args, context) => act(args, context, container)),
+    ...COMMANDS.filter(([, , isAvailable]) => isAvailable(container)).map(([name, handler]) =>
+      define(name, (args, context) => handler(args, context, container)),
     ),
   ];
 }
 
-/** The shell gives up with the status of a file that cannot be executed, and may say nothing of it. */
-function isCutShort({ exitCode, stderr }: ExecResult): boolean {
-  return ENDLESS.test(stderr) || (exitCode === 126 && !/permission denied|cannot execute/i.test(stderr));
+/**
+ * Whether the shell hit an execution limit. It then exits with status 126, like a non-executable file, and
+ * may print no message.
+ */
+function hitExecutionLimit({ exitCode, stderr }: ExecResult): boolean {
+  return (
+    LIMIT_EXCEEDED.test(stderr) || (exitCode === 126 && !/permission denied|cannot execute/i.test(stderr))
+  );
 }
 
-/** What the in-memory shell says of programs that it has elsewhere. */
-const NOT_HERE = /command not available in browser environments.*/g;
+/** Matches the in-memory shell's message for commands that only its Node build has. */
+const UNAVAILABLE_COMMAND = /command not available in browser environments.*/g;
 
-function lastWords({ stderr, stdout }: ExecResult): string {
-  const lines = `${stdout}\n${stderr.replace(NOT_HERE, 'command not found')}`
+function lastOutput({ stderr, stdout }: ExecResult): string {
+  const lines = `${stdout}\n${stderr.replace(UNAVAILABLE_COMMAND, 'command not found')}`
     .split('\n')
-    .filter((line) => line.trim() !== '' && !ENDLESS.test(line));
+    .filter((line) => line.trim() !== '' && !LIMIT_EXCEEDED.test(line));
   return [...new Set(lines)]
     .slice(-2)
     .join('; ')
     .replace(/\bbash: (line \d+: )?/g, '');
 }
 
-/** The program for whose sake a script ended, unless it is known that images of its kind lack it. */
-function unknownIn({ exitCode, stderr }: ExecResult): { readonly unknown?: string } {
+/**
+ * The unknown program that made a script exit. Ignores programs that are known to be missing from the image.
+ */
+function unknownProgramOf({ exitCode, stderr }: ExecResult): { readonly unknown?: string } {
   const [, name] =
     exitCode === 127 ? (/([\w.+-]+): command not (?:found|available .*)\s*$/.exec(stderr) ?? []) : [];
   return name === undefined || name === 'nc' || COMMANDS.some(([known]) => known === name)
@@ -234,42 +255,42 @@ function unknownIn({ exitCode, stderr }: ExecResult): { readonly unknown?: strin
     : { unknown: name };
 }
 
-/** Starts a container whose call leads to a script, or whose image needs a shell for its build. */
+/** Starts a container whose command is a script, or whose image needs a shell for its build. */
 export async function runScript(
-  described: Container,
-  player: Player,
-  stage: StartupScheduler,
+  unbuilt: Container,
+  state: Player,
+  scheduler: StartupScheduler,
 ): Promise<Start> {
-  const image = described.build.length > 0 ? await finishBuild(described) : described.files.image;
-  const built: Container = { ...described, files: { ...described.files, image } };
+  const image = unbuilt.build.length > 0 ? await finishBuild(unbuilt) : unbuilt.files.image;
+  const built: Container = { ...unbuilt, files: { ...unbuilt.files, image } };
   const step = follow(built, built.call);
   if (step.do === 'fail') return { servers: [], failure: step.failure };
   if (step.do === 'serve') {
     const start = startAlone(serverOf(step.call, built.files));
-    for (const server of start.servers) stage.serve(player, server);
+    for (const server of start.servers) scheduler.addServer(state, server);
     return start;
   }
-  // A script may install what it needs.
+  // The script itself may install packages.
   const container: Container = { ...built, installed: `${built.installed}\n${step.text}` };
   const { folder, environment } = container.call;
-  let rests = () => {};
-  const resting = new Promise<null>((resolve) => {
-    rests = () => resolve(null);
+  let signalBlocked = () => {};
+  const blocked = new Promise<null>((resolve) => {
+    signalBlocked = () => resolve(null);
   });
-  stage.begin(player);
-  const run: Run = {
+  scheduler.resetForRun(state);
+  const run: ScriptRun = {
     container,
-    stage,
-    player,
+    scheduler,
+    state,
     servers: [],
     orders: [],
     questions: new Set(),
     background: 0,
     rounds: 0,
     sleptS: 0,
-    isInVain: false,
-    rest: () => {
-      rests();
+    gaveUp: false,
+    blockForever: () => {
+      signalBlocked();
       return new Promise(() => {});
     },
   };
@@ -285,27 +306,27 @@ export async function runScript(
   });
   const plugins = [mendPatterns, markBackground(bash), askBeforeWriting(bash)];
   for (const plugin of plugins) bash.registerTransformPlugin(plugin);
-  const text = scriptWords(step.shell, step.text, step.name, step.call.words, container.isAlpine);
-  const ended = await Promise.race([bash.exec(text, { rawScript: true }), resting]);
+  const text = bashCommandOf(step.shell, step.text, step.name, step.call.words, container.isAlpine);
+  const exit = await Promise.race([bash.exec(text, { rawScript: true }), blocked]);
   const { servers, orders } = run;
   const questions = [...run.questions];
-  const awaited = player.asked === null ? {} : { awaited: player.asked };
-  const isEndless = ended === null ? run.isInVain : isCutShort(ended);
+  const awaited = state.lastQuery === null ? {} : { awaited: state.lastQuery };
+  const isEndless = exit === null ? run.gaveUp : hitExecutionLimit(exit);
   if (isEndless && servers.length === 0) {
-    const said = ended === null ? {} : { message: lastWords(ended) };
-    return { servers, failure: { why: 'endless', ...said, ...awaited } };
+    const output = exit === null ? {} : { message: lastOutput(exit) };
+    return { servers, failure: { why: 'endless', ...output, ...awaited } };
   }
-  if (isEndless || ended === null) return { servers, orders, questions, failure: null };
-  const daemon = ended.exitCode === 0 ? servers.find(isDaemon) : undefined;
+  if (isEndless || exit === null) return { servers, orders, questions, failure: null };
+  const daemon = exit.exitCode === 0 ? servers.find(isDaemon) : undefined;
   if (daemon !== undefined) return startAlone(daemon);
   return {
     servers: [],
     orders,
     failure: {
       why: 'ended',
-      status: ended.exitCode,
-      message: lastWords(ended),
-      ...unknownIn(ended),
+      status: exit.exitCode,
+      message: lastOutput(exit),
+      ...unknownProgramOf(exit),
       ...awaited,
     },
   };

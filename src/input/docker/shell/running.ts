@@ -1,4 +1,4 @@
-/** Servers that run while other containers start: what they listen on, and whom they follow or watch. */
+/** A server that is already running while other containers start, with its parsed configuration. */
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { expandIncludes, readLines } from '../../../domain/deployment/confFile.ts';
@@ -9,32 +9,35 @@ import type { Container, StartedServer } from '../container.ts';
 import { readServerCall } from '../serverCall.ts';
 import { viewOf } from '../serverFiles.ts';
 
-interface Common {
+interface RunningBase {
   readonly container: Container;
   readonly sinceS: number;
 }
 
-export interface RunningRedis extends Common {
+export interface RunningRedis extends RunningBase {
   readonly kind: 'redis';
   readonly config: RedisConfig;
 }
 
-export interface RunningSentinel extends Common {
+export interface RunningSentinel extends RunningBase {
   readonly kind: 'sentinel';
   readonly config: SentinelConfig;
 }
 
 export type Running = RunningRedis | RunningSentinel;
 
-/** Null: it ends at once, as it refuses its configuration. */
+/**
+ * Parses a started server's configuration. Null if the configuration is invalid, so that the server exits at
+ * once.
+ */
 export function runningOf(server: StartedServer, container: Container, sinceS: number): Running | null {
   const version = container.site.version ?? undefined;
   const at = startOf('');
   const problems: Problems = [];
   const call = readServerCall(server.words, at);
   const view = viewOf(server, { folder: '/', file: '', commandAt: at, variableAt: () => at });
-  const own = call.configPath === null ? [] : readLines(call.configPath, at, view, problems);
-  const lines = [...own, ...expandIncludes(call.options, view, problems)];
+  const fileLines = call.configPath === null ? [] : readLines(call.configPath, at, view, problems);
+  const lines = [...fileLines, ...expandIncludes(call.options, view, problems)];
   if (call.kind === 'sentinel') {
     const { config } = readSentinelLines(lines, problems, version);
     return hasErrors(problems) ? null : { kind: 'sentinel', config, container, sinceS };

@@ -1,125 +1,136 @@
 /**
- * The containers of a project while they start. Their scripts run in a time of their own, one at a time: who sleeps or asks
- * lets all others go on up to that time, and meets the servers that have started by then.
+ * Schedules the startup of a project's containers in virtual time. Scripts run one at a time; a script that
+ * sleeps or connects yields until the others have caught up, and then sees the servers that have started by
+ * then.
  */
 import { HOST_NETWORK } from '../../../../models/network/membership.ts';
 import type { Awaited, Container, Failure, Need, Start, StartedServer } from '../container.ts';
 import { type Running, runningOf } from './running.ts';
 
-/** Docker starts what depends on a container after it. */
-const AFTER_NEEDED_S = 0.5;
-/** A question takes a process and a connection. */
-const QUESTION_S = 0.02;
+/** Delay in seconds before a dependent or restarted container starts. */
+const DEPENDENT_START_DELAY_S = 0.5;
+/** The time that one query takes, in seconds, for starting a process and connecting. */
+const QUERY_DURATION_S = 0.02;
 
-/** A container and how far it is. */
+/** A container and its startup progress. */
 export interface Player {
   readonly container: Container;
   phase: 'created' | 'running' | 'settled';
   failure: Failure | null;
   servers: Running[];
-  /** Of its last question that did not let it go on. */
-  asked: Awaited | null;
-  /** How often it has asked whom since anything last changed. */
-  readonly questions: Map<string, number>;
-  /** By redis-cli. */
-  hasAsked: boolean;
+  /** The outcome of the script's last query, used to explain a script that does not get further. */
+  lastQuery: Awaited | null;
+  /** The number of queries per `host:port` since the last container or server state change. */
+  readonly queryCounts: Map<string, number>;
+  /** Whether the script has used redis-cli. */
+  hasUsedCli: boolean;
 }
 
-/** Scripts that give up by themselves do so before. */
-const QUESTIONS_MAX = 150;
-/** Once all have started nothing changes any more. */
-const LATE_QUESTIONS_MAX = 10;
+/**
+ * Limit on repeated queries to one address; high enough that scripts with their own retry limit give up
+ * first.
+ */
+const MAX_QUERIES = 150;
+/** A lower limit applies once all containers have started, because the replies no longer change. */
+const MAX_QUERIES_AFTER_STARTUP = 10;
 
-interface Turn {
+interface Task {
   readonly atS: number;
-  /** Who asks does so after all that starts in the same moment. */
-  readonly isQuestion: boolean;
-  readonly go: () => void;
+  /** Queries run after all other tasks of the same instant. */
+  readonly isQuery: boolean;
+  readonly resume: () => void;
 }
 
-function isBefore(a: Turn, b: Turn): boolean {
-  return a.atS === b.atS ? !a.isQuestion && b.isQuestion : a.atS < b.atS;
+function isBefore(a: Task, b: Task): boolean {
+  return a.atS === b.atS ? !a.isQuery && b.isQuery : a.atS < b.atS;
 }
 
 const LOOPBACK = /^(?:|localhost|127\.0\.0\.\d+|0\.0\.0\.0|::1)$/;
 
 export class StartupScheduler {
-  readonly players: readonly Player[];
-  #agenda: Turn[] = [];
-  /** Containers that have ended, and start again once something has changed. */
-  #patient: ((hasChanged: boolean) => void)[] = [];
+  readonly states: readonly Player[];
+  #tasks: Task[] = [];
+  /** Callbacks of exited containers that restart once another server has started. */
+  #restartWaiters: ((hasChanged: boolean) => void)[] = [];
   #nowS = 0;
-  /** All have started, or never will. */
-  isOver = false;
-  #paused = () => {};
+  /** Whether every container has started or never will. */
+  isFinished = false;
+  #yieldControl = () => {};
 
   constructor(containers: readonly Container[]) {
-    this.players = containers.map((container) => ({
+    this.states = containers.map((container) => ({
       container,
       phase: 'created',
       failure: null,
       servers: [],
-      asked: null,
-      questions: new Map(),
-      hasAsked: false,
+      lastQuery: null,
+      queryCounts: new Map(),
+      hasUsedCli: false,
     }));
   }
 
-  /** Starts all, each when what it needs is there; `start` is done when a container serves, or has ended. */
-  async play(start: (player: Player) => Promise<Start>): Promise<void> {
-    const left = new Set(this.players);
-    const call = (player: Player, afterS: number) => {
-      left.delete(player);
-      const go = () => this.#start(player, start);
-      this.#agenda.push({ atS: this.#nowS + afterS, isQuestion: false, go });
+  /**
+   * Starts each container once its dependencies are met. `start` resolves when the container runs a server or
+   * has exited.
+   */
+  async startAll(start: (state: Player) => Promise<Start>): Promise<void> {
+    const pending = new Set(this.states);
+    const schedule = (state: Player, afterS: number) => {
+      pending.delete(state);
+      const resume = () => this.#start(state, start);
+      this.#tasks.push({ atS: this.#nowS + afterS, isQuery: false, resume });
     };
     for (;;) {
-      for (const player of left) {
-        const { needs } = player.container.site;
-        if (needs.every((need) => this.#isMet(need))) call(player, needs.length === 0 ? 0 : AFTER_NEEDED_S);
+      for (const state of pending) {
+        const { needs } = state.container.site;
+        if (needs.every((need) => this.#isMet(need)))
+          schedule(state, needs.length === 0 ? 0 : DEPENDENT_START_DELAY_S);
       }
       const next = this.#next();
-      const [waiting] = left;
-      if (next !== null) await this.#until(next);
-      // Nobody will ever let it start: what it has in it is still worth knowing.
-      else if (waiting !== undefined) call(waiting, 0);
+      const [waiting] = pending;
+      if (next !== null) await this.#runUntilYield(next);
+      // This container's dependencies will never be met. Start it anyway, to learn its configuration.
+      else if (waiting !== undefined) schedule(waiting, 0);
       else break;
     }
-    this.isOver = true;
+    this.isFinished = true;
   }
 
-  async #start(player: Player, start: (player: Player) => Promise<Start>): Promise<void> {
-    player.phase = 'running';
-    const { servers, failure } = await start(player);
-    player.phase = 'settled';
-    player.failure = failure;
-    if (servers.length === 0) player.servers = [];
-    if (failure?.why !== 'endless') this.#changed();
-    this.#paused();
+  async #start(state: Player, start: (state: Player) => Promise<Start>): Promise<void> {
+    state.phase = 'running';
+    const { servers, failure } = await start(state);
+    state.phase = 'settled';
+    state.failure = failure;
+    if (servers.length === 0) state.servers = [];
+    if (failure?.why !== 'endless') this.#resetQueryCounts();
+    this.#yieldControl();
   }
 
-  /** What comes next, and time with it; when nothing does, whoever is patient learns it. */
+  /**
+   * Takes the next task and advances the clock. If there is none, tells a container that waits to restart
+   * that nothing will change.
+   */
   #next(): (() => void) | null {
-    if (this.#agenda.length === 0) {
-      const patient = this.#patient.shift();
-      return patient === undefined ? null : () => patient(false);
+    if (this.#tasks.length === 0) {
+      const waiter = this.#restartWaiters.shift();
+      return waiter === undefined ? null : () => waiter(false);
     }
-    const next = this.#agenda.reduce((first, turn) => (isBefore(turn, first) ? turn : first));
-    this.#agenda = this.#agenda.filter((turn) => turn !== next);
+    const next = this.#tasks.reduce((first, task) => (isBefore(task, first) ? task : first));
+    this.#tasks = this.#tasks.filter((task) => task !== next);
     this.#nowS = next.atS;
-    return next.go;
+    return next.resume;
   }
 
-  /** Lets one go on until it sleeps, asks, serves or ends. */
-  #until(go: () => void): Promise<void> {
+  /** Runs one script until it sleeps, queries, starts a server or exits. */
+  #runUntilYield(resume: () => void): Promise<void> {
     return new Promise((resolve) => {
-      this.#paused = resolve;
-      go();
+      this.#yieldControl = resolve;
+      resume();
     });
   }
 
   #isMet({ service, until }: Need): boolean {
-    return this.players
+    return this.states
       .filter(({ container }) => container.site.service === service)
       .every(({ phase, failure, servers }) => {
         if (until === 'started') return phase !== 'created';
@@ -128,108 +139,121 @@ export class StartupScheduler {
       });
   }
 
-  /** Lets time pass for the one whose turn it is. */
-  pass(seconds: number, isQuestion = false): Promise<void> {
-    if (this.isOver) return Promise.resolve();
-    return new Promise((go) => {
-      this.#agenda.push({ atS: this.#nowS + seconds, isQuestion, go });
-      this.#paused();
+  /** Suspends the current script for `seconds` of virtual time. */
+  sleep(seconds: number, isQuery = false): Promise<void> {
+    if (this.isFinished) return Promise.resolve();
+    return new Promise((resume) => {
+      this.#tasks.push({ atS: this.#nowS + seconds, isQuery, resume });
+      this.#yieldControl();
     });
   }
 
-  /** Waits until one more server has started; false: none will. */
-  change(): Promise<boolean> {
-    if (this.isOver) return Promise.resolve(false);
+  /** Waits until another server has started. Resolves to false if none will. */
+  waitForNewServer(): Promise<boolean> {
+    if (this.isFinished) return Promise.resolve(false);
     return new Promise((resolve) => {
-      this.#patient.push(resolve);
-      this.#paused();
+      this.#restartWaiters.push(resolve);
+      this.#yieldControl();
     });
   }
 
-  /** Its script runs, perhaps once more. */
-  begin(player: Player): void {
-    player.asked = null;
-    player.questions.clear();
-    if (!this.isOver) player.servers = [];
+  /** Resets a container's state before its script runs or reruns. */
+  resetForRun(state: Player): void {
+    state.lastQuery = null;
+    state.queryCounts.clear();
+    if (!this.isFinished) state.servers = [];
   }
 
-  serve(player: Player, server: StartedServer): void {
-    if (this.isOver) return;
-    const running = runningOf(server, player.container, this.#nowS);
+  addServer(state: Player, server: StartedServer): void {
+    if (this.isFinished) return;
+    const running = runningOf(server, state.container, this.#nowS);
     if (running === null) return;
-    player.servers.push(running);
-    this.#changed();
-    for (const wake of this.#patient) {
-      this.#agenda.push({ atS: this.#nowS + AFTER_NEEDED_S, isQuestion: false, go: () => wake(true) });
+    state.servers.push(running);
+    this.#resetQueryCounts();
+    for (const wake of this.#restartWaiters) {
+      this.#tasks.push({
+        atS: this.#nowS + DEPENDENT_START_DELAY_S,
+        isQuery: false,
+        resume: () => wake(true),
+      });
     }
-    this.#patient = [];
+    this.#restartWaiters = [];
   }
 
-  #changed(): void {
-    for (const { questions } of this.players) questions.clear();
+  #resetQueryCounts(): void {
+    for (const { queryCounts } of this.states) queryCounts.clear();
   }
 
-  /** Whether one has asked the same server so often that nothing will come of it. */
-  isPointless({ questions }: Player, host: string, port: number): boolean {
-    const place = `${host}:${port}`;
-    const times = (questions.get(place) ?? 0) + 1;
-    questions.set(place, times);
-    return times > (this.isOver ? LATE_QUESTIONS_MAX : QUESTIONS_MAX);
+  /** Counts a query and returns true once the same address has been queried too often to expect progress. */
+  shouldGiveUp({ queryCounts }: Player, host: string, port: number): boolean {
+    const hostPort = `${host}:${port}`;
+    const times = (queryCounts.get(hostPort) ?? 0) + 1;
+    queryCounts.set(hostPort, times);
+    return times > (this.isFinished ? MAX_QUERIES_AFTER_STARTUP : MAX_QUERIES);
   }
 
-  /** Since the first container started. */
+  /** Virtual seconds since the first container started. */
   get nowS(): number {
     return this.#nowS;
   }
 
-  /** How long a server has run, in s. */
-  ageOf({ sinceS }: Running): number {
+  /** A server's uptime in virtual seconds. */
+  uptimeOf({ sinceS }: Running): number {
     return this.#nowS - sinceS;
   }
 
   get running(): readonly Running[] {
-    return this.players.flatMap(({ servers }) => servers);
+    return this.states.flatMap(({ servers }) => servers);
   }
 
-  /** The containers that a name or an address leads to, and the port there. */
-  #behind({ site, hosts, hostname }: Container, name: string, port: number): [readonly Player[], number] {
+  /** Resolves a host and port to the target containers and the port inside them. */
+  #resolveTarget(
+    { site, hosts, hostname }: Container,
+    name: string,
+    port: number,
+  ): [readonly Player[], number] {
     const host = site.extraHosts.get(name) ?? name;
     const isOwn = LOOPBACK.test(host) || host === hostname;
-    const wanted = hosts.get(host) ?? [host];
-    const there = this.players.filter(({ container: { site: other } }) =>
-      isOwn ? other.machine === site.machine : other.addresses.some((address) => wanted.includes(address)),
+    const targetAddresses = hosts.get(host) ?? [host];
+    const targets = this.states.filter(({ container: { site: other } }) =>
+      isOwn
+        ? other.machine === site.machine
+        : other.addresses.some((address) => targetAddresses.includes(address)),
     );
-    const listens = (player: Player) => player.servers.some(({ config }) => config.port === port);
-    const isHosts = isOwn ? site.machine === HOST_NETWORK : there.length === 0 && !hosts.has(host);
-    if (!isHosts || there.some(listens)) return [there, port];
-    const behind = this.players.find(({ container }) => container.site.published.has(port));
-    if (behind !== undefined) return [[behind], behind.container.site.published.get(port)!];
-    const beside = this.players.filter(
-      (player) => player.container.site.machine === HOST_NETWORK && listens(player),
+    const listens = (state: Player) => state.servers.some(({ config }) => config.port === port);
+    const isDockerHost = isOwn ? site.machine === HOST_NETWORK : targets.length === 0 && !hosts.has(host);
+    if (!isDockerHost || targets.some(listens)) return [targets, port];
+    const publisher = this.states.find(({ container }) => container.site.published.has(port));
+    if (publisher !== undefined) return [[publisher], publisher.container.site.published.get(port)!];
+    const onHostNetwork = this.states.filter(
+      (state) => state.container.site.machine === HOST_NETWORK && listens(state),
     );
-    return [beside.length > 0 ? beside : there, port];
+    return [onHostNetwork.length > 0 ? onHostNetwork : targets, port];
   }
 
-  /** The server that answers a question from a container, or why none does; null: somebody of whom nothing is known. */
-  async ask(from: Container, host: string, port: number): Promise<Running | Awaited | null> {
-    await this.pass(QUESTION_S, true);
-    return this.serverAt(from, host, port) ?? this.#whyNobody(from, host, port);
+  /**
+   * Returns the server that a container reaches at a host and port, or the reason why none answers. Null if
+   * the target is not modelled.
+   */
+  async connect(from: Container, host: string, port: number): Promise<Running | Awaited | null> {
+    await this.sleep(QUERY_DURATION_S, true);
+    return this.serverAt(from, host, port) ?? this.#explainUnreachable(from, host, port);
   }
 
   serverAt(from: Container, host: string, port: number): Running | null {
-    const [players, inside] = this.#behind(from, host, port);
-    const servers = players.flatMap((player) => player.servers);
-    return servers.find(({ config }) => config.port === inside) ?? null;
+    const [states, containerPort] = this.#resolveTarget(from, host, port);
+    const servers = states.flatMap((state) => state.servers);
+    return servers.find(({ config }) => config.port === containerPort) ?? null;
   }
 
-  #whyNobody(from: Container, host: string, port: number): Awaited | null {
-    const [[other]] = this.#behind(from, host, port);
+  #explainUnreachable(from: Container, host: string, port: number): Awaited | null {
+    const [[other]] = this.#resolveTarget(from, host, port);
     if (other === undefined) {
       const isKnown = from.hosts.has(host) || from.site.extraHosts.has(host);
-      const isElsewhere = isKnown || /^(?!tasks\.).*\./.test(host);
-      return isElsewhere ? null : { host, port, container: null, why: 'unknown', what: '' };
+      const isExternal = isKnown || /^(?!tasks\.).*\./.test(host);
+      return isExternal ? null : { host, port, container: null, why: 'unknown', what: '' };
     }
-    const { phase, failure, servers, asked } = other;
+    const { phase, failure, servers, lastQuery } = other;
     const { name, needs } = other.container.site;
     if (failure?.why === 'other-program') return null;
     const awaited = { host, port, container: name };
@@ -241,8 +265,8 @@ export class StartupScheduler {
       return { ...awaited, why: 'no-server', what: servers.map(({ config }) => config.port).join(', ') };
     }
     const isStarting = phase === 'running' || failure?.why === 'endless';
-    return isStarting && asked !== null && other.container !== from
-      ? { ...awaited, why: 'waits', what: asked.container ?? asked.host }
+    return isStarting && lastQuery !== null && other.container !== from
+      ? { ...awaited, why: 'waits', what: lastQuery.container ?? lastQuery.host }
       : { ...awaited, why: 'ended', what: '' };
   }
 }

@@ -1,4 +1,6 @@
-/** Scripts as the in-memory shell parses them, for whoever changes them before they run. */
+/**
+ * Types for the in-memory shell's syntax tree, used by the plugins that transform scripts before they run.
+ */
 import type { Bash } from 'just-bash/browser';
 
 export type Plugin = Parameters<Bash['registerTransformPlugin']>[0];

@@ -1,4 +1,4 @@
-/** A thread that runs the scripts of containers, while the one that started it stands still and waits. */
+/** The worker thread that runs container start scripts while the main thread blocks. */
 import { type MessagePort, workerData } from 'node:worker_threads';
 import { useTexts } from '../../../util/parsing/source.ts';
 import { type Container, failed, type Start } from '../container.ts';
@@ -7,74 +7,81 @@ import { findsMaster } from './findsMaster.ts';
 import { runScript } from './runScript.ts';
 import { type Player, StartupScheduler } from './stage.ts';
 
-/** What it is given. */
+/** The worker's input. */
 export interface Work {
   readonly containers: readonly Container[];
-  /** Of those that start without a shell. */
+  /** Results of the containers that start without a shell; null for the others. */
   readonly starts: readonly (Start | null)[];
-  readonly answers: MessagePort;
-  /** Counts answers, then echoes: how often it was asked whether it has nothing else to do. */
-  readonly done: Int32Array;
-  /** What files hold instead of what is in them. */
+  readonly port: MessagePort;
+  /**
+   * Shared counters: index 0 counts posted results, index 1 counts the pings that the worker has answered
+   * while idle.
+   */
+  readonly counters: Int32Array;
+  /** Overrides of file contents, by path. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** What became of a container, as far as is known by then; null: that was all. */
-export type Answer = { readonly at: number; readonly start: Start } | null;
+/**
+ * A container's start result so far, by index; a later message may replace it. Null signals that the worker
+ * is done.
+ */
+export type Answer = { readonly index: number; readonly start: Start } | null;
 
-// A run depends on files alone.
+// Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
 
-const { containers, starts, answers, done, texts } = workerData as Work;
+const { containers, starts, port, counters, texts } = workerData as Work;
 useTexts(texts);
-answers.on('message', () => Atomics.add(done, 1, 1));
+port.on('message', () => Atomics.add(counters, 1, 1));
 
-function tell(answer: Answer): void {
-  answers.postMessage(answer);
-  Atomics.add(done, 0, 1);
-  Atomics.notify(done, 0);
+function post(message: Answer): void {
+  port.postMessage(message);
+  Atomics.add(counters, 0, 1);
+  Atomics.notify(counters, 0);
 }
 
-const stage = new StartupScheduler(containers);
-// Whoever waits would wait for ever for a thread that has ended.
-const run = (container: Container, player: Player) =>
-  runScript(container, player, stage).catch((): Start => failed({ why: 'endless' }));
+const scheduler = new StartupScheduler(containers);
+// Catch all errors: if the worker died, the main thread would keep waiting for it.
+const run = (container: Container, state: Player) =>
+  runScript(container, state, scheduler).catch((): Start => failed({ why: 'endless' }));
 
-/** So often Docker starts a container again here that ends as it asked in vain. */
-const RESTARTS_MAX = 10;
+/** Maximum restarts of a container that exits because a dependency was not ready. */
+const MAX_RESTARTS = 10;
 
-async function startOf(player: Player): Promise<Start> {
-  const { container } = player;
-  let start = await run(container, player);
-  for (let again = 0; again < RESTARTS_MAX; again++) {
+async function startWithRestarts(state: Player): Promise<Start> {
+  const { container } = state;
+  let start = await run(container, state);
+  for (let restarts = 0; restarts < MAX_RESTARTS; restarts++) {
     const { failure } = start;
-    const isInVain = failure?.why === 'ended' && failure.status !== 0 && failure.awaited !== undefined;
-    if (!isInVain || !container.site.isRestarted || !(await stage.change())) break;
-    start = await run(container, player);
+    const failedOnDependency =
+      failure?.why === 'ended' && failure.status !== 0 && failure.awaited !== undefined;
+    if (!failedOnDependency || !container.site.isRestarted || !(await scheduler.waitForNewServer())) break;
+    start = await run(container, state);
   }
   return start;
 }
 
 const scripted = new Map<Player, Start>();
-await stage.play(async (player) => {
-  const at = stage.players.indexOf(player);
-  const known = starts[at]!;
+await scheduler.startAll(async (state) => {
+  const index = scheduler.states.indexOf(state);
+  const known = starts[index]!;
   if (known !== null) {
-    for (const server of known.servers) stage.serve(player, server);
+    for (const server of known.servers) scheduler.addServer(state, server);
     return known;
   }
-  const start = await startOf(player);
-  scripted.set(player, start);
-  tell({ at, start });
+  const start = await startWithRestarts(state);
+  scripted.set(state, start);
+  post({ index, start });
   return start;
 });
-for (const [player, first] of scripted) {
-  const start = (await findsMaster(player, stage, run)) ? { ...first, findsMaster: true } : first;
-  if (start !== first) tell({ at: stage.players.indexOf(player), start });
-  if (player.container.tried === undefined || start.servers.length === 0) continue;
-  const trials = trialsOf(player.container, start);
+for (const [state, first] of scripted) {
+  const start = (await findsMaster(state, scheduler, run)) ? { ...first, findsMaster: true } : first;
+  if (start !== first) post({ index: scheduler.states.indexOf(state), start });
+  if (state.container.tried === undefined || start.servers.length === 0) continue;
+  const trials = trialsOf(state.container, start);
   let next = trials.next();
-  while (!next.done) next = trials.next(await run(next.value, player));
-  tell({ at: stage.players.indexOf(player), start: { ...start, lessons: next.value } });
+  while (!next.done) next = trials.next(await run(next.value, state));
+  post({ index: scheduler.states.indexOf(state), start: { ...start, lessons: next.value } });
 }
-tell(null);
+post(null);

@@ -1,4 +1,4 @@
-/** Standard tools whose options the in-memory shell does not know, or that it lacks: those of Debian's images, and busybox's. */
+/** Standard Debian and BusyBox tools that the in-memory shell lacks or whose options it does not support. */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { quoted } from '../../../util/text/shellCommand.ts';
 import type { Container } from '../container.ts';
@@ -9,16 +9,16 @@ type Tool = (
   container: Container,
 ) => ExecResult | Promise<ExecResult>;
 
-/** Whether a container has a command: by what its image is, and what is installed. */
-type Has = (container: Container) => boolean;
+/** Whether a container has a command, judged from its base image and installed packages. */
+type IsAvailable = (container: Container) => boolean;
 
-function printed(stdout = '', exitCode = 0): ExecResult {
+function output(stdout = '', exitCode = 0): ExecResult {
   return { stdout, stderr: '', exitCode };
 }
 
-const always: Has = () => true;
+const always: IsAvailable = () => true;
 const inBusybox =
-  (packages: RegExp): Has =>
+  (packages: RegExp): IsAvailable =>
   ({ isAlpine, installed }) =>
     isAlpine || packages.test(installed);
 
@@ -26,7 +26,10 @@ function isOption(word: string): boolean {
   return /^-[A-Za-z]/.test(word);
 }
 
-/** Files have neither owners nor times here: what keeps them says nothing. */
+/**
+ * Drops the options that the shell's `cp` lacks. Files have no owners or timestamps here, so there is nothing
+ * to preserve.
+ */
 const cp: Tool = (args, context) =>
   context.origCommand!(
     args
@@ -37,13 +40,15 @@ const cp: Tool = (args, context) =>
 
 const mkdir: Tool = (args, context) =>
   context.origCommand!(
-    args.filter((word, at) => !/^(?:-m|--mode)/.test(word) && !/^(?:-m|--mode)$/.test(args[at - 1] ?? '')),
+    args.filter(
+      (word, index) => !/^(?:-m|--mode)/.test(word) && !/^(?:-m|--mode)$/.test(args[index - 1] ?? ''),
+    ),
   );
 
-/** `install -d folder`, `install -m 644 file file` */
+/** Handles `install -d folder` and `install -m 644 source target`. */
 const install: Tool = (args, { cwd, exec }) => {
   const paths = args.filter(
-    (word, at) => !word.startsWith('-') && !/^-[A-Za-z]*[mog]$/.test(args[at - 1] ?? ''),
+    (word, index) => !word.startsWith('-') && !/^-[A-Za-z]*[mog]$/.test(args[index - 1] ?? ''),
   );
   const isFolder = args.some((word) => /^-[a-z]*d/.test(word));
   const command = [isFolder ? 'mkdir' : 'cp', ...(isFolder ? ['-p'] : []), ...paths];
@@ -55,9 +60,11 @@ const xargs: Tool = (args, context) =>
     args.flatMap((word) => /^(-[nLP])(\d+)$/.exec(word)?.slice(1) ?? (word === '-r' ? [] : [word])),
   );
 
-/** The entry points of the images look for files that do not belong to their user. */
+/**
+ * Searches by owner find nothing. Image entry points use them to look for files that their user does not own.
+ */
 const find: Tool = (args, context) =>
-  args.some((word) => /^-(?:user|group|uid|gid)$/.test(word)) ? printed() : context.origCommand!([...args]);
+  args.some((word) => /^-(?:user|group|uid|gid)$/.test(word)) ? output() : context.origCommand!([...args]);
 
 const mktemp: Tool = async (args, { cwd, exec, fs }) => {
   const template = args.find((word) => !word.startsWith('-')) ?? '/tmp/tmp.XXXXXX';
@@ -66,31 +73,31 @@ const mktemp: Tool = async (args, { cwd, exec, fs }) => {
     const path = fs.resolvePath(cwd, template.replace(/X+$/, String(number).padStart(6, '0')));
     if (await fs.exists(path)) continue;
     await exec!(`${isFolder ? 'mkdir' : 'touch'} ${quoted(path)}`, { cwd });
-    return printed(`${path}\n`);
+    return output(`${path}\n`);
   }
 };
 
 const ip: Tool = (args, _, { address }) =>
-  printed(
+  output(
     args.some((word) => /^r/.test(word))
       ? `default via ${address.replace(/\d+$/, '1')} dev eth0\n`
       : `2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue state UP\n    inet ${address}/16 brd 172.18.255.255 scope global eth0\n`,
   );
 
 const ifconfig: Tool = (_, __, { isAlpine, address }) =>
-  printed(
+  output(
     `eth0      Link encap:Ethernet\n          ${isAlpine ? `inet addr:${address}  Bcast:` : `inet ${address}  broadcast `}172.18.255.255\n`,
   );
 
-/** Who asks, asks whether a server runs. */
+/** Always lists a Redis server, because scripts use `ps` to check that one is running. */
 const ps: Tool = (_, __, { call }) =>
-  printed(
+  output(
     `PID   USER     TIME  COMMAND\n    1 root      0:00 ${call.words.join(' ')}\n    7 redis     0:00 redis-server *:6379\n`,
   );
 
-const nothing: Tool = () => printed();
+const noop: Tool = () => output();
 
-export const TOOLS: readonly (readonly [string, Tool, Has])[] = [
+export const TOOLS: readonly (readonly [string, Tool, IsAvailable])[] = [
   ['cp', cp, always],
   ['mkdir', mkdir, always],
   ['install', install, always],
@@ -102,18 +109,18 @@ export const TOOLS: readonly (readonly [string, Tool, Has])[] = [
     (args, { cwd, exec }) => exec!(['readlink', '-f', ...args].map(quoted).join(' '), { cwd }),
     always,
   ],
-  ['nproc', () => printed('1\n'), always],
-  ['df', nothing, always],
-  ['kill', nothing, always],
-  ['jobs', nothing, always],
-  ['apt-get', nothing, ({ isAlpine }) => !isAlpine],
-  ['apt', nothing, ({ isAlpine }) => !isAlpine],
-  ['apk', nothing, ({ isAlpine }) => isAlpine],
+  ['nproc', () => output('1\n'), always],
+  ['df', noop, always],
+  ['kill', noop, always],
+  ['jobs', noop, always],
+  ['apt-get', noop, ({ isAlpine }) => !isAlpine],
+  ['apt', noop, ({ isAlpine }) => !isAlpine],
+  ['apk', noop, ({ isAlpine }) => isAlpine],
   ['ps', ps, inBusybox(/procps|busybox/)],
-  ['pidof', () => printed('7\n'), inBusybox(/procps|busybox|sysvinit/)],
-  ['pgrep', () => printed('7\n'), inBusybox(/procps|busybox/)],
-  ['killall', nothing, inBusybox(/psmisc|busybox/)],
-  ['free', nothing, inBusybox(/procps|busybox/)],
+  ['pidof', () => output('7\n'), inBusybox(/procps|busybox|sysvinit/)],
+  ['pgrep', () => output('7\n'), inBusybox(/procps|busybox/)],
+  ['killall', noop, inBusybox(/psmisc|busybox/)],
+  ['free', noop, inBusybox(/procps|busybox/)],
   ['ip', ip, inBusybox(/iproute/)],
   ['ifconfig', ifconfig, inBusybox(/net-tools/)],
 ];
