@@ -1,4 +1,7 @@
-/** All series of some runs in Prometheus' text format, which OpenMetrics reads, too: with HELP, TYPE, whole seconds and an end. */
+/**
+ * Writes all series of a set of runs in the Prometheus text format. The output is also valid OpenMetrics: it
+ * has HELP and TYPE lines, timestamps in whole seconds and an EOF marker.
+ */
 
 import { EXPORTED } from './exporter/questions.ts';
 import type { Fault } from './faults.ts';
@@ -9,69 +12,76 @@ import { type Labels, NAME } from './promql/labels.ts';
 import { put, Store } from './promql/store.ts';
 import { Scraper } from './scraping.ts';
 
-/** Between two runs, so that nothing of one is still looked at in the next. */
-const PAUSE_MS = 600_000;
+/** Gap between two runs, so that queries about one run do not see samples of the previous one. */
+const RUN_GAP_MS = 600_000;
 
-/** 1 from the beginning of a fault to the end of its run. */
-const FAULT = 'sentinelsim_fault';
+/** A synthetic metric that is 1 from the start of a fault to the end of its run. */
+const FAULT_METRIC = 'sentinelsim_fault';
 const FAULT_STEP_MS = 15_000;
 
-/** Values that are instants move with the run that they belong to. */
-const isInstant = (metric: string) => /_(timestamp|start_time)_seconds$/.test(metric);
+/** Whether a metric's value is a Unix timestamp. Such values are shifted along with their run. */
+const isTimestampMetric = (metric: string) => /_(timestamp|start_time)_seconds$/.test(metric);
 
-/** Each run after the one before, with the time of its first scrape. */
-function historyOf(
+/**
+ * Simulates the runs and stores their series back to back on one timeline. Also returns time zero as Unix
+ * time.
+ */
+function concatenateRuns(
   runs: readonly Played[],
   faults: readonly Fault[],
-  installation: Installation,
+  setup: Installation,
   seed: number,
 ): { readonly store: Store; readonly zeroUnixMs: number } {
   const all = new Store();
   let [shiftMs, zeroUnixMs] = [0, 0];
-  for (const [place, { prepared }] of runs.entries()) {
-    const monitoring = monitor(prepared, installation, EXPORTED, seed);
+  for (const [index, { prepared }] of runs.entries()) {
+    const monitoring = monitor(prepared, setup, EXPORTED, seed);
     const store = new Store();
     new Scraper(store, monitoring).storeUntil(monitoring.endMs);
     for (const { labels, atMs, values } of store.all()) {
       const series = all.seriesOf(labels);
-      const addedSec = isInstant(labels[NAME]!) ? shiftMs / 1000 : 0;
+      const addedSec = isTimestampMetric(labels[NAME]!) ? shiftMs / 1000 : 0;
       values.forEach((value, each) => {
         put(series, value === null ? null : value + addedSec, atMs[each]! + shiftMs);
       });
     }
-    const fault = faults[place];
+    const fault = faults[index];
     if (fault !== undefined) {
-      const series = all.seriesOf({ [NAME]: FAULT, fault: fault.name });
+      const series = all.seriesOf({ [NAME]: FAULT_METRIC, fault: fault.name });
       for (let atMs = 0; atMs <= monitoring.endMs; atMs += FAULT_STEP_MS) put(series, 1, atMs + shiftMs);
     }
     zeroUnixMs = monitoring.zeroUnixMs;
-    shiftMs += monitoring.endMs + (monitoring.zeroUs - monitoring.sinceUs) / 1000 + PAUSE_MS;
+    shiftMs += monitoring.endMs + (monitoring.zeroUs - monitoring.sinceUs) / 1000 + RUN_GAP_MS;
   }
   return { store: all, zeroUnixMs };
 }
 
-const escaped = (text: string) => text.replace(/[\\"\n]/g, (sign) => (sign === '\n' ? '\\n' : `\\${sign}`));
+const escapeLabelValue = (text: string) =>
+  text.replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
 
 function seriesText({ [NAME]: name = '', ...labels }: Labels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');
-  return `${name}{${pairs.map(([label, text]) => `${label}="${escaped(text)}"`).join(',')}}`;
+  return `${name}{${pairs.map(([label, text]) => `${label}="${escapeLabelValue(text)}"`).join(',')}}`;
 }
 
-/** `faults`: those of the runs, where they have names. */
+/**
+ * Yields the exposition text in chunks. `faults[i]` is the fault of `runs[i]`; the list is empty for a
+ * scenario.
+ */
 export function* metricsText(
   runs: readonly Played[],
   faults: readonly Fault[],
-  installation: Installation,
+  setup: Installation,
   seed: number,
 ): Generator<string> {
-  const { store, zeroUnixMs } = historyOf(runs, faults, installation, seed);
+  const { store, zeroUnixMs } = concatenateRuns(runs, faults, setup, seed);
   for (const [name, all] of store.families()) {
-    const source = name === FAULT ? 'What sentinelsim played' : 'As the Redis exporter tells it';
+    const source = name === FAULT_METRIC ? 'What sentinelsim played' : 'As the Redis exporter tells it';
     yield `# HELP ${name} ${source}.\n# TYPE ${name} ${name.endsWith('_total') ? 'counter' : 'gauge'}\n`;
     for (const { labels, atMs, values } of all) {
       const text = seriesText(labels);
-      const lines = values.map((value, place) =>
-        value === null ? '' : `${text} ${value} ${Math.floor((atMs[place]! + zeroUnixMs) / 1000)}\n`,
+      const lines = values.map((value, index) =>
+        value === null ? '' : `${text} ${value} ${Math.floor((atMs[index]! + zeroUnixMs) / 1000)}\n`,
       );
       yield lines.join('');
     }

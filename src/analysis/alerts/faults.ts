@@ -1,4 +1,7 @@
-/** What alerts are for, played on a deployment: faults that nobody mends, and what happens to a healthy cluster, too. */
+/**
+ * The cases that `alerts` simulates on a deployment: faults that stay unrepaired and should raise an alert,
+ * and routine operations that should not.
+ */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -19,43 +22,43 @@ import { type Group, groupsOf } from '../../simulation/run/groups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 export interface Fault {
-  /** For `--except`. */
+  /** Unique name, as used by `--except`. */
   readonly name: string;
-  /** The same for every master. */
+  /** The name without the master suffix, so equal for all masters. */
   readonly kind: string;
-  /** A sentence. */
+  /** Description for the report, e.g. "r1 crashes". */
   readonly text: string;
   readonly timeline: readonly TimelineEntry[];
-  /** Which master it concerns, by its place among all. */
+  /** Index of the affected master among the deployment's masters. */
   readonly group: number;
-  /** Nothing is broken: an alert is a false one. */
+  /** Set if nothing is broken, so that any alert is a false alarm. */
   readonly isHarmless?: true;
 }
 
-interface Site {
+interface FaultTargets {
   readonly group: Group;
   readonly master: string;
   readonly replicas: readonly string[];
-  /** Everybody but the master. */
+  /** All replicas and Sentinels of the master. */
   readonly others: readonly string[];
-  /** 0: no limit. */
+  /** The master's maxmemory; 0 means no limit. */
   readonly maxmemoryBytes: number;
   readonly needsReplicas: boolean;
   readonly forUs: number;
 }
 
-type Happening = Pick<Fault, 'text' | 'timeline'>;
+type FaultPlan = Pick<Fault, 'text' | 'timeline'>;
 
-/** As many Sentinels that no majority is left. */
-function doomed({ group: { sentinels } }: Site): readonly string[] {
+/** Returns the Sentinels to crash so that the rest has no majority. */
+function sentinelsToCrash({ group: { sentinels } }: FaultTargets): readonly string[] {
   return sentinels.slice(Math.floor(sentinels.length / 2));
 }
 
-const FULL = 0.95;
+const MEMORY_FILL_RATIO = 0.95;
 const SLOW_SEC = 3;
 
-/** Null: it cannot happen there. */
-const FAULTS: Readonly<Record<string, (site: Site) => Happening | null>> = {
+/** Fault builders by name. A builder returns null if the fault does not apply to the deployment. */
+const FAULTS: Readonly<Record<string, (targets: FaultTargets) => FaultPlan | null>> = {
   crash: ({ master }) => ({ text: `${master} crashes`, timeline: beginAt(crash([master]), 0) }),
   hang: ({ master, forUs }) => ({ text: `${master} hangs`, timeline: during(pause([master]), 0, forUs) }),
   unreachable: ({ master, forUs }) => ({
@@ -66,9 +69,9 @@ const FAULTS: Readonly<Record<string, (site: Site) => Happening | null>> = {
     text: `${master} loses the other nodes`,
     timeline: during(partition([[master], others]), 0, forUs),
   }),
-  quorum: (site) => ({
-    text: `${doomed(site).length} of ${site.group.sentinels.length} Sentinels crash`,
-    timeline: beginAt(crash(doomed(site)), 0),
+  quorum: (targets) => ({
+    text: `${sentinelsToCrash(targets).length} of ${targets.group.sentinels.length} Sentinels crash`,
+    timeline: beginAt(crash(sentinelsToCrash(targets)), 0),
   }),
   disk: ({ master, forUs }) => ({
     text: `the disk of ${master} is full`,
@@ -82,7 +85,7 @@ const FAULTS: Readonly<Record<string, (site: Site) => Happening | null>> = {
       ? null
       : {
           text: `${master} fills its maxmemory`,
-          timeline: beginAt(fillMemory([master], FULL * maxmemoryBytes), 0),
+          timeline: beginAt(fillMemory([master], MEMORY_FILL_RATIO * maxmemoryBytes), 0),
         },
   slow: ({ master }) => ({
     text: `a command takes ${SLOW_SEC} s`,
@@ -98,14 +101,16 @@ const FAULTS: Readonly<Record<string, (site: Site) => Happening | null>> = {
       : { text: 'all replicas crash', timeline: beginAt(crash(replicas), 0) },
 };
 
-const DOWN_US = 5 * SECOND_US;
-const NEXT_US = 30 * SECOND_US;
+const RESTART_DOWNTIME_US = 5 * SECOND_US;
+const RESTART_INTERVAL_US = 30 * SECOND_US;
 
-/** One node after the other, the master last, once it has handed over. */
-function rollingRestart({ group, master, replicas }: Site): TimelineEntry[] {
+/** Restarts the nodes one at a time. The master goes last, after a planned failover. */
+function rollingRestart({ group, master, replicas }: FaultTargets): TimelineEntry[] {
   const order = [...group.sentinels, ...replicas, null, master];
-  return order.flatMap((name, place) =>
-    name === null ? failoverAt(group, place * NEXT_US) : during(shutdown([name]), place * NEXT_US, DOWN_US),
+  return order.flatMap((name, index) =>
+    name === null
+      ? failoverAt(group, index * RESTART_INTERVAL_US)
+      : during(shutdown([name]), index * RESTART_INTERVAL_US, RESTART_DOWNTIME_US),
   );
 }
 
@@ -113,7 +118,7 @@ function failoverAt({ name, sentinels }: Group, atUs: number): TimelineEntry[] {
   return beginAt(plannedFailover([sentinels[0]!], name), atUs);
 }
 
-function siteOf({ redis }: Deployment, group: Group, forUs: number): Site {
+function targetsOf({ redis }: Deployment, group: Group, forUs: number): FaultTargets {
   const { master, servers, sentinels } = group;
   const config = redis.find((node) => node.name === master)?.config;
   const replicas = servers.filter((server) => server !== master);
@@ -125,15 +130,15 @@ function siteOf({ redis }: Deployment, group: Group, forUs: number): Site {
   };
 }
 
-function ofGroup(site: Site): Omit<Fault, 'group' | 'kind'>[] {
-  const faults = Object.entries(FAULTS).flatMap(([name, happen]) => {
-    const happening = happen(site);
-    return happening === null ? [] : { name, ...happening };
+function faultsOfGroup(targets: FaultTargets): Omit<Fault, 'group' | 'kind'>[] {
+  const faults = Object.entries(FAULTS).flatMap(([name, buildPlan]) => {
+    const plan = buildPlan(targets);
+    return plan === null ? [] : { name, ...plan };
   });
   return [
     ...faults,
-    { name: 'planned', text: 'a planned failover', isHarmless: true, timeline: failoverAt(site.group, 0) },
-    { name: 'restart', text: 'a rolling restart', isHarmless: true, timeline: rollingRestart(site) },
+    { name: 'planned', text: 'a planned failover', isHarmless: true, timeline: failoverAt(targets.group, 0) },
+    { name: 'restart', text: 'a rolling restart', isHarmless: true, timeline: rollingRestart(targets) },
   ];
 }
 
@@ -142,27 +147,30 @@ export const HEALTHY: Fault = {
   ...{ group: 0, timeline: [] },
 };
 
-/** Of every group; the names of all but the first end with that of their master. */
+/**
+ * Returns the healthy baseline and the faults of every master. Except for the first master, fault names end
+ * with the master's name.
+ */
 export function faultsOf(deployment: Deployment, forUs: number): Fault[] {
-  const faults = groupsOf(deployment).flatMap((group, place) =>
-    ofGroup(siteOf(deployment, group, forUs)).map((fault) => ({
+  const faults = groupsOf(deployment).flatMap((group, index) =>
+    faultsOfGroup(targetsOf(deployment, group, forUs)).map((fault) => ({
       ...fault,
-      group: place,
+      group: index,
       kind: fault.name,
-      name: place === 0 ? fault.name : `${fault.name}-${group.name}`,
+      name: index === 0 ? fault.name : `${fault.name}-${group.name}`,
     })),
   );
   return [HEALTHY, ...faults];
 }
 
-/** Often enough to tell a wait in seconds. */
-const WRITE_US = SECOND_US / 2;
+/** Client write interval: short enough to measure downtime in seconds. */
+const WRITE_INTERVAL_US = SECOND_US / 2;
 
-/** The deployment with this fault at time zero, for so long. */
+/** Returns a scenario in which the fault starts at time zero and that lasts at least `forSec`. */
 export function withFault(prepared: PreparedRun, { timeline }: Fault, forSec: number): PreparedRun {
   const { scenario } = prepared;
   const lastUs = Math.max(0, ...timeline.map(({ atUs }) => atUs));
-  const durationUs = Math.max(forSec * SECOND_US, lastUs + 2 * NEXT_US);
-  const clients = scenario.clients.map((client) => ({ ...client, writeUs: WRITE_US }));
+  const durationUs = Math.max(forSec * SECOND_US, lastUs + 2 * RESTART_INTERVAL_US);
+  const clients = scenario.clients.map((client) => ({ ...client, writeUs: WRITE_INTERVAL_US }));
   return { ...prepared, isDeployment: false, scenario: { ...scenario, timeline, durationUs, clients } };
 }

@@ -1,4 +1,7 @@
-/** Tells what the files of a command line are by their content: rules, a prometheus.yml, and the one deployment or scenario. */
+/**
+ * Classifies the file arguments of `alerts` by content: rule files, a prometheus.yml, and the deployment or
+ * scenario.
+ */
 import { dirname, join } from 'node:path';
 import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
 import { pathKind, readYamlText } from '../../util/parsing/source.ts';
@@ -9,70 +12,73 @@ import { ruleFilesOf } from './prometheus/ruleFiles.ts';
 import { isRuleFile, readRules, withoutStrangers } from './rules/read.ts';
 import type { RuleBook } from './rules/rule.ts';
 
-type Content =
+type ClassifiedFile =
   | { readonly kind: 'rules'; readonly path: string; readonly book: RuleBook }
   | { readonly kind: 'config'; readonly path: string; readonly config: PrometheusConfig }
-  /** `unread`: why it is no YAML, as far as we can tell. */
-  | { readonly kind: 'other'; readonly path: string; readonly unread: Problems };
+  /** `parseProblems`: the YAML errors of the file, if any. */
+  | { readonly kind: 'other'; readonly path: string; readonly parseProblems: Problems };
 
 export interface Sorted {
   readonly book: RuleBook;
-  /** Named, or found beside the others. */
+  /** The prometheus.yml that was passed or found next to the other files. Null if there is none. */
   readonly config: PrometheusConfig | null;
-  /** Paths of everything else. */
+  /** Paths that are neither rule files nor a prometheus.yml. */
   readonly others: readonly string[];
 }
 
-function contentOf(path: string, problems: Problems): Content {
-  if (pathKind(path) === 'folder') return { kind: 'other', path, unread: [] };
+function classifyFile(path: string, problems: Problems): ClassifiedFile {
+  if (pathKind(path) === 'folder') return { kind: 'other', path, parseProblems: [] };
   const opened = readYamlText(path);
   if ('error' in opened) {
     addError(problems, startOf(path), opened.error, { hint: opened.hint });
     throw inputError(problems);
   }
-  const unread: Problems = [];
-  const root = readYaml(opened.text, path, unread);
+  const parseProblems: Problems = [];
+  const root = readYaml(opened.text, path, parseProblems);
   if (root !== null && isRuleFile(root)) {
     return { kind: 'rules', path, book: readRules(root, opened.text, problems) };
   }
   if (root !== null && isPrometheusConfig(root)) {
     return { kind: 'config', path, config: readPrometheusConfig(root, path, problems) };
   }
-  return { kind: 'other', path, unread };
+  return { kind: 'other', path, parseProblems };
 }
 
-const NAMES = [
+const CONFIG_FILE_NAMES = [
   'prometheus.yml',
   'prometheus.yaml',
   'prometheus/prometheus.yml',
   'prometheus/prometheus.yaml',
 ];
 
-function configBeside(paths: readonly string[], problems: Problems): PrometheusConfig | null {
+function findConfigNear(paths: readonly string[], problems: Problems): PrometheusConfig | null {
   const folders = paths.map((path) => (pathKind(path) === 'folder' ? path : dirname(path)));
-  const found = folders.flatMap((folder) => NAMES.map((name) => join(folder, name)));
-  const path = found.find((each) => pathKind(each) === 'file');
-  const content = path === undefined ? null : contentOf(path, problems);
+  const candidates = folders.flatMap((folder) => CONFIG_FILE_NAMES.map((name) => join(folder, name)));
+  const path = candidates.find((each) => pathKind(each) === 'file');
+  const content = path === undefined ? null : classifyFile(path, problems);
   return content?.kind === 'config' ? content.config : null;
 }
 
-/** Rules that are named on the command line stand in place of those that prometheus.yml names. */
+/**
+ * Reads and classifies the files. Rule files on the command line replace the `rule_files` of prometheus.yml.
+ */
 export function sortFiles(paths: readonly string[], problems: Problems): Sorted {
-  const found = paths.map((path) => contentOf(path, problems));
-  const [named = null] = found.flatMap((each) => (each.kind === 'config' ? each.config : []));
-  const config = named ?? configBeside(paths, problems);
-  const own = found.flatMap((each) => (each.kind === 'rules' ? each.book : []));
-  const files = own.length > 0 || config === null ? [] : ruleFilesOf(config, problems);
-  const listed = files
-    .map((path) => contentOf(path, problems))
+  const classified = paths.map((path) => classifyFile(path, problems));
+  const [explicitConfig = null] = classified.flatMap((each) => (each.kind === 'config' ? each.config : []));
+  const config = explicitConfig ?? findConfigNear(paths, problems);
+  const explicitRules = classified.flatMap((each) => (each.kind === 'rules' ? each.book : []));
+  const files = explicitRules.length > 0 || config === null ? [] : ruleFilesOf(config, problems);
+  const configuredRules = files
+    .map((path) => classifyFile(path, problems))
     .flatMap((each) => (each.kind === 'rules' ? each.book : []));
-  const others = found.flatMap((each) => (each.kind === 'other' ? each : []));
-  // Of several one was meant for something else, and says why it is not.
-  if (others.length > 1) problems.push(...others.flatMap(({ unread }) => unread));
-  const book = withoutStrangers([...own, ...listed], problems);
+  const others = classified.flatMap((each) => (each.kind === 'other' ? each : []));
+  // Only one file can be the deployment, so another is probably a malformed rule or config file: report the
+  // YAML errors.
+  if (others.length > 1) problems.push(...others.flatMap(({ parseProblems }) => parseProblems));
+  const ruleSet = withoutStrangers([...explicitRules, ...configuredRules], problems);
   throwErrors(problems);
   return {
-    book,
+    book: ruleSet,
     config,
     others: others.map(({ path }) => path),
   };

@@ -1,4 +1,4 @@
-/** One run under the eyes of Prometheus: which alerts fire, when, and for whom. */
+/** Evaluates rules on the scrapes of one run and records which alerts fire, when, and for which node. */
 import { EXPORTED } from './exporter/questions.ts';
 import { extendBack } from './history.ts';
 import { evenly, type Monitoring } from './monitoring.ts';
@@ -8,24 +8,24 @@ import { type Firing, RunningGroup } from './rules/groups.ts';
 import type { Group } from './rules/rule.ts';
 import { Scraper } from './scraping.ts';
 
-const GROUP_STEP = 0.618;
+const GROUP_PHASE_STEP = 0.618;
 
-/** An alert in a run, from time zero on. Times are milliseconds after it. */
+/** An alert that fired in a run at or after time zero. Times are milliseconds after time zero. */
 export interface Fired {
   readonly alert: string;
-  /** Whom its labels name. */
+  /** The alert's `instance` label. Null if it has none. */
   readonly node: string | null;
   readonly firstMs: number;
   readonly lastMs: number;
 }
 
-/** How far the rules look back. */
-function rangeOf(groups: readonly Group[]): number {
+/** Returns how far the rules look back: the longest range plus offset of any selector, in milliseconds. */
+function maxLookbackMs(groups: readonly Group[]): number {
   const selectors = groups.flatMap(({ rules }) => rules.flatMap(({ expression }) => selectorsOf(expression)));
   return Math.max(0, ...selectors.map(({ rangeMs, offsetMs }) => (rangeMs ?? 0) + offsetMs));
 }
 
-/** What the rules ask the Redis exporter for, without `redis_`. */
+/** Returns the Redis exporter metrics that the rules use, without the `redis_` prefix. */
 export function metricsOf(groups: readonly Group[]): ReadonlySet<string> {
   const selectors = groups.flatMap(({ rules }) => rules.flatMap(({ expression }) => selectorsOf(expression)));
   const names = selectors.map(({ metric }) => metric);
@@ -33,32 +33,35 @@ export function metricsOf(groups: readonly Group[]): ReadonlySet<string> {
   return new Set(names.flatMap((name) => (name!.startsWith('redis_') ? name!.slice('redis_'.length) : [])));
 }
 
-/** Rules at work on what Prometheus has seen of a run. */
+/** The state of Prometheus after evaluating the rules over a whole run. */
 export interface Watch {
   readonly store: Store;
   readonly running: readonly RunningGroup[];
   /** How far the rules look back. */
   readonly rangeMs: number;
-  /** From time zero on. */
+  /** Alerts that fired at or after time zero. */
   readonly fired: readonly Fired[];
 }
 
-function beginWatch(
+function scheduleGroups(
   { zeroUs, sinceUs }: Monitoring,
   groups: readonly Group[],
   everyMs: number,
   seed: number,
 ): readonly RunningGroup[] {
   const startMs = Math.ceil((sinceUs - zeroUs) / 1000);
-  return groups.map((group, place) => {
-    const ownMs = group.everyMs ?? everyMs;
-    // How far apart groups are depends on their names alone.
-    const phase = evenly(seed, 0.569840291) + place * GROUP_STEP;
-    return new RunningGroup(group, ownMs, startMs + Math.floor((phase % 1) * ownMs));
+  return groups.map((group, index) => {
+    const intervalMs = group.everyMs ?? everyMs;
+    // In Prometheus the offset between two groups depends only on their names, so it is the same for all
+    // seeds.
+    const phase = evenly(seed, 0.569840291) + index * GROUP_PHASE_STEP;
+    return new RunningGroup(group, intervalMs, startMs + Math.floor((phase % 1) * intervalMs));
   });
 }
 
-/** `everyMs`: how often rules are evaluated whose group says nothing else. */
+/**
+ * Evaluates all groups to the end of the run. `everyMs` is the evaluation interval of groups that set none.
+ */
 export function watch(
   monitoring: Monitoring,
   groups: readonly Group[],
@@ -68,14 +71,14 @@ export function watch(
   const { zeroUs, sinceUs, zeroUnixMs, endMs } = monitoring;
   const store = new Store();
   const scraper = new Scraper(store, monitoring);
-  const rangeMs = rangeOf(groups);
+  const rangeMs = maxLookbackMs(groups);
   if (rangeMs > (zeroUs - sinceUs) / 1000) {
     scraper.storeUntil(0);
     extendBack(store, rangeMs);
   }
-  const running = beginWatch(monitoring, groups, everyMs, seed);
+  const running = scheduleGroups(monitoring, groups, everyMs, seed);
   const fired = new Map<string, Fired>();
-  const note = ({ alert, labels, atMs }: Firing) => {
+  const onFiring = ({ alert, labels, atMs }: Firing) => {
     if (atMs < 0) return;
     const node = labels.instance ?? null;
     const key = `${alert}\n${node ?? ''}`;
@@ -85,6 +88,6 @@ export function watch(
     const next = running.reduce((first, each) => (each.nextMs < first.nextMs ? each : first));
     if (next.nextMs > endMs) return { store, running, rangeMs, fired: [...fired.values()] };
     scraper.storeUntil(next.nextMs);
-    next.run(store, zeroUnixMs, note);
+    next.run(store, zeroUnixMs, onFiring);
   }
 }

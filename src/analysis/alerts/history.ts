@@ -1,42 +1,49 @@
-/** Quiet hours are not played: every series stays as it is, and what grows for ever grows on at the same pace. */
+/**
+ * Extrapolates series over idle periods instead of simulating them: values stay constant, except counters,
+ * uptimes and offsets, which grow at their observed rate.
+ */
 import { growsForEver } from './exporter/fields.ts';
 import { NAME } from './promql/labels.ts';
 import { put, type Series, type Store } from './promql/store.ts';
 
-/** Of a series; a rule that looks back for a month is content with these. */
-const MOST_SAMPLES = 5_000;
+/** Maximum samples added per series, even for a rule that looks back a month. */
+const MAX_SAMPLES = 5_000;
 
-/** A millisecond. */
-function paceOf({ labels, atMs, values }: Series): number {
+/** Returns the growth of a series per millisecond on an idle cluster. */
+function growthPerMs({ labels, atMs, values }: Series): number {
   const [first, last] = [values[0], values.at(-1)];
   if (!growsForEver(labels[NAME]!.replace('redis_', ''))) return 0;
   return Math.max(0, (last ?? 0) - (first ?? 0)) / Math.max(1, atMs.at(-1)! - atMs[0]!);
 }
 
-/** Continues what is there into the past, as far as rules look back. */
+/** Extends every series `rangeMs` into the past, for rules that look back that far. */
 export function extendBack(store: Store, rangeMs: number): void {
   for (const series of store.all()) {
     const [firstMs, secondMs] = series.atMs as [number, number?];
     const value = series.values[0] ?? null;
     if (value === null || secondMs === undefined) continue;
-    const stepMs = Math.max(secondMs - firstMs, Math.ceil(rangeMs / MOST_SAMPLES));
-    const pace = paceOf(series);
+    const stepMs = Math.max(secondMs - firstMs, Math.ceil(rangeMs / MAX_SAMPLES));
+    const growthRate = growthPerMs(series);
     const count = Math.ceil(rangeMs / stepMs);
-    const times = Array.from({ length: count }, (_, place) => firstMs - (count - place) * stepMs);
+    const times = Array.from({ length: count }, (_, index) => firstMs - (count - index) * stepMs);
     series.atMs = [...times, ...series.atMs];
-    series.values = [...times.map((atMs) => value - (firstMs - atMs) * pace), ...series.values];
+    series.values = [...times.map((atMs) => value - (firstMs - atMs) * growthRate), ...series.values];
   }
 }
 
-/** Makes a function that continues what is there, from an instant up to another, with a sample at each step. */
+/**
+ * Returns a function that extends every live series into the future, with one sample every `stepMs` from
+ * `fromMs` to `toMs`.
+ */
 export function quietTime(store: Store): (fromMs: number, toMs: number, stepMs: number) => void {
-  const going = store.all().flatMap((series) => {
+  const liveSeries = store.all().flatMap((series) => {
     const value = series.values.at(-1) ?? null;
-    return value === null ? [] : { series, value, lastMs: series.atMs.at(-1)!, pace: paceOf(series) };
+    return value === null ? [] : { series, value, lastMs: series.atMs.at(-1)!, pace: growthPerMs(series) };
   });
   return (fromMs, toMs, stepMs) => {
-    for (const { series, value, lastMs, pace } of going) {
-      for (let atMs = fromMs; atMs <= toMs; atMs += stepMs) put(series, value + (atMs - lastMs) * pace, atMs);
+    for (const { series, value, lastMs, pace: growthRate } of liveSeries) {
+      for (let atMs = fromMs; atMs <= toMs; atMs += stepMs)
+        put(series, value + (atMs - lastMs) * growthRate, atMs);
     }
   };
 }

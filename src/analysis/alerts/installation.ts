@@ -1,33 +1,38 @@
-/** Whom Prometheus asks, how often, and when it evaluates rules. Times are milliseconds. */
+/**
+ * The Prometheus setup of a simulation: scrape targets, scrape intervals and the rule evaluation interval.
+ */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Relabeling } from './prometheus/relabel.ts';
 import type { Labels } from './promql/labels.ts';
 
 export interface Target {
-  /** Null: something else than the exporter of a node, which always answers, or never. */
+  /**
+   * The node whose exporter is scraped. Null for any other target; such a target always answers, or never if
+   * `isDown` is set.
+   */
   readonly node: string | null;
-  readonly isMute?: true;
+  readonly isDown?: true;
   readonly labels: Labels;
   readonly everyMs: number;
-  /** Prometheus waits no longer for an answer. */
+  /** Scrape timeout. */
   readonly timeoutMs: number;
-  /** Of its series. */
+  /** `metric_relabel_configs`, applied to the target's series. */
   readonly relabelings: readonly Relabeling[];
 }
 
 export interface Installation {
   readonly targets: readonly Target[];
-  /** Where a group of rules says nothing else. */
+  /** Evaluation interval of rule groups that set none. */
   readonly evaluateEveryMs: number;
-  /** The prometheus.yml that says so; null: nobody does. */
+  /** Path of the prometheus.yml. Null if the defaults are used. */
   readonly path: string | null;
 }
 
-/** Where no prometheus.yml says anything. */
-const EVERY_MS = 15_000;
-const TIMEOUT_MS = 10_000;
+/** Scrape and evaluation interval if there is no prometheus.yml. */
+const DEFAULT_INTERVAL_MS = 15_000;
+const DEFAULT_TIMEOUT_MS = 10_000;
 
-/** Each node as a target under its own name. */
+/** Returns one target per node, with the node's name as `instance`. */
 export function everyNode({ redis, sentinels }: Deployment, everyMs: number, timeoutMs: number): Target[] {
   return [...redis, ...sentinels].map(({ kind, name }) => ({
     node: name,
@@ -37,6 +42,6 @@ export function everyNode({ redis, sentinels }: Deployment, everyMs: number, tim
 }
 
 export function usualInstallation(deployment: Deployment): Installation {
-  const targets = everyNode(deployment, EVERY_MS, TIMEOUT_MS);
-  return { targets, evaluateEveryMs: EVERY_MS, path: null };
+  const targets = everyNode(deployment, DEFAULT_INTERVAL_MS, DEFAULT_TIMEOUT_MS);
+  return { targets, evaluateEveryMs: DEFAULT_INTERVAL_MS, path: null };
 }

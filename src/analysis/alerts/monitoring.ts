@@ -1,4 +1,7 @@
-/** A cluster with Prometheus beside it: an exporter for each node, asked at a pace and at phases of its own. */
+/**
+ * Simulates a cluster together with Prometheus: one exporter per node, each scraped at its own interval and
+ * phase.
+ */
 
 import { unixUs } from '../../../models/calendar.ts';
 import type { ClientSpec } from '../../../models/client/state.ts';
@@ -20,44 +23,51 @@ import {
 import { questionsFor } from './exporter/questions.ts';
 import type { Installation, Target } from './installation.ts';
 
-/** Prometheus has run for so long before time zero, at least. */
+/** Minimum time that Prometheus has been running before time zero. */
 const LEAD_MS = 90_000;
-/** And has asked each target so often, at least. */
+/** Minimum number of scrapes of each target before time zero. */
 const LEAD_SCRAPES = 2;
-/** What began with the last entry of a timeline shows, and ends, within so long. */
+/** Time after the last timeline entry within which the resulting alerts fire and resolve. */
 export const AFTERMATH_MS = 150_000;
 const SETTLE_SPREAD_US = 10_000_000;
 
-/** No node and no client can have such a name. */
-const PREFIX = 'exporter of ';
+/** Prefix of exporter names. No node or client can have such a name. */
+const EXPORTER_NAME_PREFIX = 'exporter of ';
 
-/** A target that is a node, with the name of its exporter. */
+/** A scrape target that is a node, with the process name of its exporter. */
 interface Exporter {
   readonly name: string;
   readonly target: Target & { readonly node: string };
 }
 
-/** A node that several jobs ask has several exporters. */
+/** Returns one exporter per node target. A node that several jobs scrape gets several exporters. */
 function exportersOf({ targets }: Installation): Exporter[] {
-  const seen = new Map<string, number>();
+  const countByNode = new Map<string, number>();
   return targets.flatMap((target) => {
     const { node } = target;
     if (node === null) return [];
-    const count = (seen.get(node) ?? 0) + 1;
-    seen.set(node, count);
-    return { name: `${PREFIX}${node}${count === 1 ? '' : ` (${count})`}`, target: { ...target, node } };
+    const count = (countByNode.get(node) ?? 0) + 1;
+    countByNode.set(node, count);
+    return {
+      name: `${EXPORTER_NAME_PREFIX}${node}${count === 1 ? '' : ` (${count})`}`,
+      target: { ...target, node },
+    };
   });
 }
 
-/** All of them run on one machine. */
-function clientsFor({ scenario }: PreparedRun, exporters: readonly Exporter[], leadMs: number): ClientPlan[] {
+/** Returns a placeholder client for each exporter. All run on the same machine. */
+function placeholderClients(
+  { scenario }: PreparedRun,
+  exporters: readonly Exporter[],
+  leadMs: number,
+): ClientPlan[] {
   const { redis, sentinels } = scenario.deployment;
-  return exporters.map(({ name, target }, place): ClientPlan => {
+  return exporters.map(({ name, target }, index): ClientPlan => {
     const node = [...redis, ...sentinels].find((each) => each.name === target.node)!;
     return {
       ...DEFAULT_CLIENT,
       name,
-      at: place === 0 ? null : exporters[0]!.name,
+      at: index === 0 ? null : exporters[0]!.name,
       ...(node.kind === 'redis' ? { discover: null, connect: node.name } : { discover: [node.name] }),
       ...operatorAt(node),
       writeUs: target.everyMs * 1000,
@@ -67,42 +77,39 @@ function clientsFor({ scenario }: PreparedRun, exporters: readonly Exporter[], l
 }
 
 /**
- * The scenario with exporters, and some time before it.
- * @param aftermathMs how long to look on after the last entry of the timeline
+ * Adds the exporters to a scenario, and enough time before time zero for their first scrapes.
+ * @param aftermathMs how long the run continues after the last timeline entry
  */
-export function monitored(
-  prepared: PreparedRun,
-  installation: Installation,
-  aftermathMs: number,
-): PreparedRun {
+export function monitored(prepared: PreparedRun, setup: Installation, aftermathMs: number): PreparedRun {
   const { scenario } = prepared;
-  const longestMs = Math.max(...installation.targets.map(({ everyMs }) => everyMs));
+  const longestMs = Math.max(...setup.targets.map(({ everyMs }) => everyMs));
   const leadMs = Math.max(LEAD_MS, LEAD_SCRAPES * longestMs);
   const lastUs = Math.max(
     0,
     ...scenario.timeline.map(({ atUs, verb }) => atUs + ('forUs' in verb ? (verb.forUs ?? 0) : 0)),
   );
-  const least = Math.max(scenario.settleUs.min, leadMs * 1000);
+  const minSettleUs = Math.max(scenario.settleUs.min, leadMs * 1000);
   return {
     ...prepared,
     isDeployment: false,
     scenario: {
       ...scenario,
-      clients: [...scenario.clients, ...clientsFor(prepared, exportersOf(installation), leadMs)],
-      settleUs: { min: least, max: Math.max(scenario.settleUs.max, least + SETTLE_SPREAD_US) },
+      clients: [...scenario.clients, ...placeholderClients(prepared, exportersOf(setup), leadMs)],
+      settleUs: { min: minSettleUs, max: Math.max(scenario.settleUs.max, minSettleUs + SETTLE_SPREAD_US) },
       durationUs: Math.max(scenario.durationUs, lastUs + aftermathMs * 1000),
     },
   };
 }
 
-/** From 0 to 1, ever further into the gaps that the seeds before have left. */
+/** Returns a low-discrepancy value in [0, 1): consecutive seeds fill the gaps that earlier seeds left. */
 export function evenly(seed: number, step: number): number {
   return (seed * step) % 1;
 }
 
 /**
- * When a target is asked for the first time. Prometheus spreads its targets by their names and its own, so each installation has an
- * arrangement that never changes: one that is rare among all is everyday for whoever has it. So the runs go through narrow and wide ones.
+ * Returns the delay of a target's first scrape. Prometheus derives scrape offsets from the names of the
+ * target and of the server, so they never change within one installation: an arrangement that is rare overall
+ * is permanent for the user who has it. The seeds therefore cover both clustered and widely spread offsets.
  */
 function phaseUs(seed: number, target: string, everyMs: number): number {
   const everyUs = everyMs * 1000;
@@ -111,17 +118,17 @@ function phaseUs(seed: number, target: string, everyMs: number): number {
   return (firstUs + below(bitsOf(seed, `scrape/${target}`), widthUs)) % everyUs;
 }
 
-/** The client that stands for an exporter becomes one. */
-function exporterIn(seed: number, exporters: readonly Exporter[], wanted: ReadonlySet<string>) {
+/** Returns a function that replaces each placeholder client with the exporter program. */
+function createExporterInstaller(seed: number, exporters: readonly Exporter[], wanted: ReadonlySet<string>) {
   const targets = new Map(exporters.map(({ name, target }) => [name, target]));
-  const questions = questionsFor(wanted);
+  const queries = questionsFor(wanted);
   return (client: Program): Program => {
     const target = targets.get(client.name);
     if (target === undefined) return client;
     const { direct, sentinels, user, password } = client.spec as ClientSpec;
     const { host, port } = direct ?? sentinels[0]!;
     const spec: ExporterSpec = {
-      ...{ host, port, user, password, questions },
+      ...{ host, port, user, password, queries },
       isSentinel: direct === null,
       everyUs: target.everyMs * 1000,
       timeoutUs: target.timeoutMs * 1000,
@@ -137,24 +144,24 @@ export interface TargetScrape {
 }
 
 export interface Monitoring {
-  /** In the order in which they ended. */
+  /** Sorted by end time. */
   readonly scrapes: readonly TargetScrape[];
-  /** Metrics of the Redis exporter that are asked for, without \`redis_\`. */
+  /** The Redis exporter metrics to collect, without the `redis_` prefix. */
   readonly wanted: ReadonlySet<string>;
   readonly zeroUs: number;
-  /** When Prometheus began. */
+  /** When Prometheus started. */
   readonly sinceUs: number;
   readonly zeroUnixMs: number;
   readonly endMs: number;
-  readonly play: Simulation;
+  readonly simulation: Simulation;
 }
 
-/** What is no exporter of a node answers each time, or never. */
-function answersOf(target: Target, place: number, seed: number, sinceUs: number, endUs: number) {
+/** Generates the scrapes of a target that is not a node's exporter. Either all succeed or all fail. */
+function syntheticScrapes(target: Target, index: number, seed: number, sinceUs: number, endUs: number) {
   const scrapes: TargetScrape[] = [];
   const everyUs = target.everyMs * 1000;
-  const outcome = target.isMute ? 'silent' : 'answered';
-  let atUs = sinceUs + phaseUs(seed, `target ${place}`, target.everyMs);
+  const outcome = target.isDown ? 'silent' : 'answered';
+  let atUs = sinceUs + phaseUs(seed, `target ${index}`, target.everyMs);
   for (; atUs <= endUs; atUs += everyUs) {
     const scrape: Scrape = {
       ...{ startedUs: atUs, endedUs: atUs, outcome },
@@ -165,36 +172,38 @@ function answersOf(target: Target, place: number, seed: number, sinceUs: number,
   return scrapes;
 }
 
-/** Plays a monitored run to its end. */
+/** Simulates a run prepared by {@link monitored} to its end and collects the scrapes. */
 export function monitor(
   prepared: PreparedRun,
-  installation: Installation,
+  setup: Installation,
   wanted: ReadonlySet<string>,
   seed: number,
 ): Monitoring {
-  const exporters = exportersOf(installation);
-  const play = new Experiment(prepared, seed, {
+  const exporters = exportersOf(setup);
+  const simulation = new Experiment(prepared, seed, {
     literalTicks: false,
-    overhear: exporterIn(seed, exporters, wanted),
+    overhear: createExporterInstaller(seed, exporters, wanted),
   }).run();
-  const { cluster, zeroUs, endUs } = play;
+  const { cluster, zeroUs, endUs } = simulation;
   const [first] = exporters;
   const { fromUs } = prepared.scenario.clients.find(({ name }) => name === first!.name)!;
   const sinceUs = zeroUs + fromUs;
-  const ofRedis = exporters.flatMap(({ name, target }) => {
+  const nodeScrapes = exporters.flatMap(({ name, target }) => {
     const { scrapes } = processOf(cluster, name).state as ExporterState;
     return scrapes.map((scrape) => ({ target, scrape }));
   });
-  const ofOthers = installation.targets.flatMap((target, place) =>
-    target.node === null ? answersOf(target, place, seed, sinceUs, zeroUs + endUs) : [],
+  const otherScrapes = setup.targets.flatMap((target, index) =>
+    target.node === null ? syntheticScrapes(target, index, seed, sinceUs, zeroUs + endUs) : [],
   );
   const { machines } = cluster.world.state;
   const { machine } = processOf(cluster, first!.name);
   return {
-    scrapes: [...ofRedis, ...ofOthers].sort((one, other) => one.scrape.endedUs - other.scrape.endedUs),
+    scrapes: [...nodeScrapes, ...otherScrapes].sort(
+      (one, other) => one.scrape.endedUs - other.scrape.endedUs,
+    ),
     ...{ wanted, zeroUs, sinceUs },
     zeroUnixMs: unixUs(zeroUs + machines[machine]!.clockOffsetUs) / 1000,
     endMs: endUs / 1000,
-    play,
+    simulation,
   };
 }

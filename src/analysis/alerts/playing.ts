@@ -1,4 +1,7 @@
-/** What a process does for `sentinelsim alerts`: plays runs, and keeps of each which alerts fired and what the application saw. */
+/**
+ * The worker job of `sentinelsim alerts`: simulates runs and returns, for each, the alerts that fired and the
+ * application's write downtime.
+ */
 
 import { gapsOf } from '../../domain/document/clients.ts';
 import { longestOutageMs } from '../../domain/metrics/outage.ts';
@@ -12,91 +15,97 @@ import { type Late, quietWeek } from './quietWeek.ts';
 import type { Group } from './rules/rule.ts';
 
 export interface Played {
-  /** Monitored. */
+  /** The scenario, with the exporters already added. */
   readonly prepared: PreparedRun;
-  /** The application that is looked at, by its place. */
+  /** Index of the client whose downtime is measured. */
   readonly application: number;
-  /** Its first run is followed by a quiet week. */
+  /** Whether this is the healthy baseline. Its first run is followed by an extrapolated idle week. */
   readonly isHealthy: boolean;
 }
 
 export interface Plays {
-  /** Played in turn. */
+  /** Simulated in round-robin order. */
   readonly runs: readonly Played[];
   readonly installation: Installation;
   readonly groups: readonly Group[];
   readonly seed: number;
-  /** When rules are evaluated is luck, too: each run is looked at so often. */
+  /**
+   * Number of random evaluation phases to try on each run, since alert times depend on when rules are
+   * evaluated.
+   */
   readonly looks: number;
 }
 
 export interface Watched {
   readonly fired: readonly Fired[];
-  /** The same at further looks. */
+  /** The alerts that fired under each further evaluation phase. */
   readonly again: readonly (readonly Fired[])[];
   readonly late: readonly Late[];
-  /** The longest time in which the application had no write acknowledged, after time zero; null: without an application. */
+  /** The longest time after time zero without an acknowledged write. Null if no application writes. */
   readonly waitMs: number | null;
-  /** That time had not ended when the run did. */
+  /** Whether writes were still failing at the end of the run. */
   readonly isOpen: boolean;
   readonly endMs: number;
 }
 
-/** The application writes more often than that. */
-const SHORTEST_US = 1_000_000;
+/** Shortest gap between writes that counts as an outage; the application writes more often than this. */
+const MIN_OUTAGE_US = 1_000_000;
 
-function waitOf({ cluster, zeroUs }: Simulation, application: number): Pick<Watched, 'waitMs' | 'isOpen'> {
+function downtimeOf(
+  { cluster, zeroUs }: Simulation,
+  application: number,
+): Pick<Watched, 'waitMs' | 'isOpen'> {
   const client = cluster.scenario.clients[application];
   const [record] = client === undefined || client.writeUs === null ? [] : recordsOf(cluster, client);
   if (record?.ackedAtUs === undefined) return { waitMs: null, isOpen: false };
   const endUs = cluster.world.nowUs;
-  const gaps = gapsOf(record.ackedAtUs, zeroUs, zeroUs, endUs, SHORTEST_US).filter(([, to]) => to > 0);
+  const gaps = gapsOf(record.ackedAtUs, zeroUs, zeroUs, endUs, MIN_OUTAGE_US).filter(([, to]) => to > 0);
   const waitMs = longestOutageMs.clippedAtZero(gaps);
   return { waitMs, isOpen: (gaps.at(-1)?.[1] ?? 0) >= (endUs - zeroUs) / 1000 };
 }
 
-/** What rules make of a run that was played. */
+/** Evaluates rule groups on a simulated run. */
 export function seenBy(
   groups: readonly Group[],
-  { monitoring, played: { application, isHealthy }, seed, isFirst }: Seen,
+  { monitoring, run: { application, isHealthy }, seed, isFirst }: Seen,
   everyMs: number,
-  looks = 1,
+  phaseCount = 1,
 ): Watched {
-  const look = (place: number) => watch(monitoring, groups, everyMs, seed * looks + place);
-  const seen = look(0);
-  const { endMs, zeroUnixMs, play } = monitoring;
+  const evaluatePhase = (phase: number) => watch(monitoring, groups, everyMs, seed * phaseCount + phase);
+  const evaluation = evaluatePhase(0);
+  const { endMs, zeroUnixMs, simulation } = monitoring;
   return {
-    fired: seen.fired,
-    again: Array.from({ length: looks - 1 }, (_, place) => look(place + 1).fired),
-    late: isHealthy && isFirst ? quietWeek(seen, endMs, zeroUnixMs) : [],
-    ...waitOf(play, application),
+    fired: evaluation.fired,
+    again: Array.from({ length: phaseCount - 1 }, (_, phase) => evaluatePhase(phase + 1).fired),
+    late: isHealthy && isFirst ? quietWeek(evaluation, endMs, zeroUnixMs) : [],
+    ...downtimeOf(simulation, application),
     endMs,
   };
 }
 
 export interface Seen {
   readonly monitoring: Monitoring;
-  readonly played: Played;
+  readonly run: Played;
   readonly seed: number;
-  /** Of the runs that differ in their seeds alone. */
+  /** Whether this is the first of the runs that differ only in their seed. */
   readonly isFirst: boolean;
 }
 
-/** Task number k is run k modulo their number, with a seed for each round. */
+/** Returns a function that simulates task k: run `k % runs.length`, with a new seed for each round. */
 export function playing(
   { runs, installation, seed }: Pick<Plays, 'runs' | 'installation' | 'seed'>,
   wanted: ReadonlySet<string>,
 ): (task: number) => Seen {
   return (task) => {
     const round = Math.floor(task / runs.length);
-    const played = runs[task % runs.length]!;
-    const monitoring = monitor(played.prepared, installation, wanted, seed + round);
-    return { monitoring, played, seed: seed + round, isFirst: round === 0 };
+    const run = runs[task % runs.length]!;
+    const monitoring = monitor(run.prepared, installation, wanted, seed + round);
+    return { monitoring, run, seed: seed + round, isFirst: round === 0 };
   };
 }
 
-export function watching(plays: Plays): (task: number) => Watched {
-  const { installation, groups, looks } = plays;
-  const play = playing(plays, metricsOf(groups));
-  return (task) => seenBy(groups, play(task), installation.evaluateEveryMs, looks);
+export function watching(job: Plays): (task: number) => Watched {
+  const { installation, groups, looks } = job;
+  const simulateTask = playing(job, metricsOf(groups));
+  return (task) => seenBy(groups, simulateTask(task), installation.evaluateEveryMs, looks);
 }

@@ -1,27 +1,29 @@
-/** Many runs of one scenario, summed up: which alerts fire, in how many of them, from when to when. */
+/**
+ * Summarizes many runs of one scenario: which alerts fire, in what share of the runs, and from when to when.
+ */
 import type { Fired } from './firings.ts';
 
-/** Seconds after time zero: the least, the median, the greatest. */
+/** Minimum, median and maximum, in seconds after time zero. */
 export type Spread = readonly [number, number, number];
 
 export interface AlertTimes {
   readonly alert: string;
-  /** Whom the labels name; left out where they name nobody. */
+  /** The alert's `instance` label, if it has one. */
   readonly node?: string;
-  /** The share of the runs in which it fires. */
+  /** Share of the runs in which the alert fires, from 0 to 1. */
   readonly runs: number;
   readonly firstS: Spread;
   readonly lastS: Spread;
 }
 
-/** In whole seconds, so that every run lies within. */
-function spreadOf(times: readonly number[]): Spread {
+/** Converts times in milliseconds to whole seconds, rounding outward so that the range covers every run. */
+function minMedianMaxOf(times: readonly number[]): Spread {
   const sorted = [...times].sort((one, other) => one - other);
   const median = sorted[(sorted.length - 1) >> 1]!;
   return [Math.floor(sorted[0]! / 1000), Math.round(median / 1000), Math.ceil(sorted.at(-1)! / 1000)];
 }
 
-/** By name, then by node. */
+/** Returns one summary per alert and node, sorted by alert name and then by node. */
 export function tallied(runs: readonly (readonly Fired[])[]): AlertTimes[] {
   const byAlert = new Map<string, Fired[]>();
   for (const fired of runs.flat()) {
@@ -36,8 +38,8 @@ export function tallied(runs: readonly (readonly Fired[])[]): AlertTimes[] {
       alert,
       ...(node === null ? {} : { node }),
       runs: all.length / runs.length,
-      firstS: spreadOf(all.map(({ firstMs }) => firstMs)),
-      lastS: spreadOf(all.map(({ lastMs }) => lastMs)),
+      firstS: minMedianMaxOf(all.map(({ firstMs }) => firstMs)),
+      lastS: minMedianMaxOf(all.map(({ lastMs }) => lastMs)),
     };
   });
 }

@@ -1,4 +1,7 @@
-/** For each fault who would have known, and when; for each rule what it is good for. */
+/**
+ * Assesses alert coverage: for each fault, which alerts fire and when; for each alert, which faults it
+ * detects.
+ */
 import type { Fault } from './faults.ts';
 import type { Watched } from './playing.ts';
 import type { Late } from './quietWeek.ts';
@@ -7,15 +10,15 @@ import { type AlertTimes, type Spread, tallied } from './tally.ts';
 
 export interface FaultVerdict {
   readonly fault: Pick<Fault, 'name' | 'text'>;
-  /** In how many of the runs at least one alert tells of it. */
+  /** Number of runs in which at least one alert fires for the fault. */
   readonly told: number;
-  /** The alert that mostly comes first; null: none ever comes. */
+  /** The alert that most often fires first. Null if no alert ever fires. */
   readonly first: string | null;
-  /** When the first one comes, whichever it is; null: none ever comes. */
+  /** Time until the first alert, whichever it is. Null if no alert ever fires. */
   readonly firstS: Spread | null;
-  /** The longest time without an acknowledged write, in the worst run; null where nobody writes. */
+  /** The longest time without an acknowledged write, in the worst run. Null if no application writes. */
   readonly waitMs: number | null;
-  /** It goes on for as long as nobody mends it. */
+  /** Whether, in any run, writes keep failing until the fault is repaired. */
   readonly isOpen: boolean;
   readonly alerts: readonly AlertTimes[];
 }
@@ -23,57 +26,59 @@ export interface FaultVerdict {
 export interface Verdicts {
   readonly runs: number;
   readonly faults: readonly FaultVerdict[];
-  /** Alert → for which kinds of faults it fires. */
+  /** Alert name → the fault kinds for which it fires. */
   readonly useful: ReadonlyMap<string, readonly string[]>;
   readonly falseAlarms: FalseAlarms;
-  /** Alerts that go out by themselves, while every fault for which they fire goes on. */
+  /** Alerts that always resolve while the fault that raised them is still present. */
   readonly fleeting: readonly string[];
   readonly never: readonly string[];
 }
 
-/** Alerts that fire though nothing is broken. */
+/** Alerts that fire although nothing is broken. */
 export interface FalseAlarms {
-  /** All is well, and applications write. */
+  /** Alerts that fire on a healthy cluster with writes going on. */
   readonly always: readonly string[];
-  /** Nobody has written for hours. */
+  /** Alerts that fire after hours without writes. */
   readonly late: readonly Late[];
-  /** By what is done to the cluster. */
+  /** Routine operation, such as a rolling restart → the alerts that fire during it. */
   readonly during: Readonly<Record<string, readonly string[]>>;
 }
 
-type Plays = readonly (readonly [Fault, readonly Watched[]])[];
+type FaultResults = readonly (readonly [Fault, readonly Watched[]])[];
 
-const alertsIn = (plays: Plays): ReadonlySet<string> =>
-  new Set(plays.flatMap(([, runs]) => runs.flatMap(({ fired }) => fired.map(({ alert }) => alert))));
+const alertsIn = (results: FaultResults): ReadonlySet<string> =>
+  new Set(results.flatMap(([, runs]) => runs.flatMap(({ fired }) => fired.map(({ alert }) => alert))));
 
-/** `noise` fires anyway, and tells nobody anything. */
+/**
+ * Summarizes the runs of one fault. Alerts in `noise` also fire on a healthy cluster, so they do not count.
+ */
 function verdictOf(
   { name, text }: Fault,
   runs: readonly Watched[],
   noise: ReadonlySet<string>,
 ): FaultVerdict {
-  const telling = runs.map(({ fired }) =>
+  const relevantAlerts = runs.map(({ fired }) =>
     fired.filter(({ alert }) => !noise.has(alert)).sort((one, other) => one.firstMs - other.firstMs),
   );
-  const firsts = telling.flatMap(([first]) => first ?? []);
+  const firsts = relevantAlerts.flatMap(([first]) => first ?? []);
   const counts = new Map<string, number>();
   for (const { alert } of firsts) counts.set(alert, (counts.get(alert) ?? 0) + 1);
-  const [most] = [...counts].sort(([, one], [, other]) => other - one);
+  const [mostFrequent] = [...counts].sort(([, one], [, other]) => other - one);
   const [times] = tallied([firsts.map((each) => ({ ...each, alert: '', node: null }))]);
   const waits = runs.flatMap(({ waitMs }) => waitMs ?? []);
   return {
     fault: { name, text },
     told: firsts.length,
-    first: most?.[0] ?? null,
+    first: mostFrequent?.[0] ?? null,
     firstS: times?.firstS ?? null,
     waitMs: waits.length === 0 ? null : Math.max(...waits),
     isOpen: runs.some(({ isOpen }) => isOpen),
-    alerts: tallied(telling),
+    alerts: tallied(relevantAlerts),
   };
 }
 
-/** Without those that fire all the time anyway. */
-function falseAlarmsIn(harmless: Plays, always: ReadonlySet<string>): FalseAlarms {
+/** Collects the false alarms. Alerts that always fire are not repeated under `during`. */
+function findFalseAlarms(harmless: FaultResults, always: ReadonlySet<string>): FalseAlarms {
   const texts = [...new Set(harmless.flatMap(([{ text, timeline }]) => (timeline.length > 0 ? text : [])))];
   const during = texts.map((text) => {
     const alerts = alertsIn(harmless.filter(([fault]) => fault.text === text));
@@ -86,43 +91,49 @@ function falseAlarmsIn(harmless: Plays, always: ReadonlySet<string>): FalseAlarm
   };
 }
 
-/** A scrape, an evaluation and a little more. */
-const LAST_LOOK_MS = 60_000;
+/**
+ * An alert that last fired within this time before the end of a run counts as still firing: one scrape, one
+ * evaluation and a margin.
+ */
+const STILL_FIRING_MARGIN_MS = 60_000;
 
-function isFleeting(alert: string, harmful: Plays): boolean {
-  const found = harmful.flatMap(([, runs]) =>
+function resolvesEarly(alert: string, harmful: FaultResults): boolean {
+  const timesBeforeEndMs = harmful.flatMap(([, runs]) =>
     runs.flatMap(({ fired, endMs }) =>
       fired.filter((each) => each.alert === alert).map(({ lastMs }) => endMs - lastMs),
     ),
   );
-  return found.length > 0 && found.every((beforeEndMs) => beforeEndMs > LAST_LOOK_MS);
+  return (
+    timesBeforeEndMs.length > 0 &&
+    timesBeforeEndMs.every((beforeEndMs) => beforeEndMs > STILL_FIRING_MARGIN_MS)
+  );
 }
 
-/** `played`: the runs of each fault. */
-export function judge(played: Plays, { groups }: RuleBook): Verdicts {
-  const harmless = played.filter(([{ isHarmless }]) => isHarmless);
-  const harmful = played.filter(([{ isHarmless }]) => !isHarmless);
+/** Computes the verdicts. `results` pairs each fault with its runs. */
+export function judge(results: FaultResults, { groups }: RuleBook): Verdicts {
+  const harmless = results.filter(([{ isHarmless }]) => isHarmless);
+  const harmful = results.filter(([{ isHarmless }]) => !isHarmless);
   const always = alertsIn(harmless.filter(([{ timeline }]) => timeline.length === 0));
   const rules = groups.flatMap((group) => group.rules).filter(({ kind }) => kind === 'alert');
   const alerts = [...new Set(rules.map(({ name }) => name))];
-  const falseAlarms = falseAlarmsIn(harmless, always);
-  const alive = new Set([...alertsIn(played), ...falseAlarms.late.map(({ alert }) => alert)]);
+  const falseAlarms = findFalseAlarms(harmless, always);
+  const everFired = new Set([...alertsIn(results), ...falseAlarms.late.map(({ alert }) => alert)]);
   const kindsFor = (alert: string) => {
-    const kinds = harmful.filter((play) => alertsIn([play]).has(alert)).map(([{ kind }]) => kind);
+    const kinds = harmful.filter((result) => alertsIn([result]).has(alert)).map(([{ kind }]) => kind);
     return [...new Set(kinds)];
   };
-  const telling = alerts.filter((alert) => !always.has(alert) && alive.has(alert));
+  const informative = alerts.filter((alert) => !always.has(alert) && everFired.has(alert));
   return {
-    runs: played[0]?.[1].length ?? 0,
+    runs: results[0]?.[1].length ?? 0,
     faults: harmful.map(([fault, runs]) => verdictOf(fault, runs, always)),
-    useful: new Map(telling.map((alert) => [alert, kindsFor(alert)])),
+    useful: new Map(informative.map((alert) => [alert, kindsFor(alert)])),
     falseAlarms,
-    fleeting: telling.filter((alert) => isFleeting(alert, harmful)),
-    never: alerts.filter((alert) => !alive.has(alert)),
+    fleeting: informative.filter((alert) => resolvesEarly(alert, harmful)),
+    never: alerts.filter((alert) => !everFired.has(alert)),
   };
 }
 
-/** Somebody is told in every run. */
+/** Whether the fault raises an alert in every run. */
 export function isAlerted({ told }: FaultVerdict, { runs }: Verdicts): boolean {
   return told === runs;
 }

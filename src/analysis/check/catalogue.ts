@@ -1,4 +1,4 @@
-/** All rules, the one that hurts most first: findings of one severity are told in this order. */
+/** All lint rules, the most harmful first. Findings of equal severity are reported in this order. */
 import type { Rule } from '../../input/lint/rule.ts';
 import { aclTooWide } from '../../input/lint/rules/aclTooWide.ts';
 import { addressNotFixed } from '../../input/lint/rules/addressNotFixed.ts';

@@ -1,4 +1,4 @@
-/** What is wrong with a deployment, by all rules, the gravest first. */
+/** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
 import { allowedIn, type Finding, type Found, find } from '../../input/lint/find.ts';
 import type { Severity } from '../../input/lint/rule.ts';
@@ -12,16 +12,19 @@ import { costOf } from './played.ts';
 
 const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
 
-/** A rule that is allowed by a wrong name would go on being told, and a promise that is no time would count as kept. */
-function checkExtension(site: LintContext): void {
+/**
+ * Validates the `x-sentinelsim` section. Otherwise a misspelled id under `allow` would suppress nothing, and
+ * a `promise` that is not a duration would count as met.
+ */
+function validateExtension(context: LintContext): void {
   const problems: Problems = [];
   const ids = RULES.map(({ id }) => id);
-  for (const { id, at } of allowedIn(site)) {
+  for (const { id, at } of allowedIn(context)) {
     if (ids.includes(id)) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: suggestion(id, ids) };
     addError(problems, at, `there is no rule ${id}`, details);
   }
-  const promise = child(site.compose?.project.extension ?? undefined, 'promise');
+  const promise = child(context.compose?.project.extension ?? undefined, 'promise');
   const text = promise?.kind === 'scalar' ? promise.text : '';
   if (promise !== undefined && parseDuration(text) === null) {
     addError(problems, promise.at, explainDuration(text), {
@@ -32,20 +35,25 @@ function checkExtension(site: LintContext): void {
   throwErrors(problems);
 }
 
-function withCost(finding: Finding, site: LintContext): Finding {
-  const played = finding.fault === null ? null : costOf(site, finding.fault);
-  return played === null ? finding : { ...finding, played };
+function withCost(finding: Finding, context: LintContext): Finding {
+  const cost = finding.fault === null ? null : costOf(context, finding.fault);
+  return cost === null ? finding : { ...finding, played: cost };
 }
 
-/** `isTold`: what nobody reads need not be played. */
-export function findingsOf(site: LintContext, isTold: (finding: Finding) => boolean = () => true): Found {
-  checkExtension(site);
-  const { findings, allowed } = find(site, RULES);
+/**
+ * Returns the findings with their simulated cost. Only findings for which `isReported` holds are simulated.
+ */
+export function findingsOf(
+  context: LintContext,
+  isReported: (finding: Finding) => boolean = () => true,
+): Found {
+  validateExtension(context);
+  const { findings, allowed } = find(context, RULES);
   const ordered = SEVERITIES.flatMap((severity) =>
     findings.filter((finding) => finding.severity === severity),
   );
   return {
-    findings: ordered.map((finding) => (isTold(finding) ? withCost(finding, site) : finding)),
+    findings: ordered.map((finding) => (isReported(finding) ? withCost(finding, context) : finding)),
     allowed,
   };
 }

@@ -1,13 +1,13 @@
-/** Lines that mend findings, put into their files: comments and layout stay as they are. */
+/** Applies the edits of findings to the text of their files, preserving comments and layout. */
 
 import type { Finding } from '../../input/lint/find.ts';
 import type { Edit } from '../../input/lint/rule.ts';
 import { valueChange } from '../../input/lint/values.ts';
 import { readText } from '../../util/parsing/source.ts';
 
-/** One place of a file: lines go, others come. */
+/** The replacement of one line by zero or more lines. */
 export interface Change {
-  /** From 1. */
+  /** 1-based line number. */
   readonly line: number;
   readonly before: string;
   readonly after: readonly string[];
@@ -19,33 +19,39 @@ export interface ChangedFile {
   readonly changes: readonly Change[];
 }
 
-/** Null: the line is no longer what was read, or it stands within something else and is more than a value there. */
-function changeOf(edit: Edit, texts: readonly string[]): Change | null {
-  const { at, found, lines } = edit;
-  const before = texts[at.line - 1];
+/**
+ * Converts an edit to a line change. Null if the line has changed since it was read, or if the directive is
+ * embedded in other text and the edit changes more than its value.
+ */
+function changeOf(edit: Edit, fileLines: readonly string[]): Change | null {
+  const { at, original, lines } = edit;
+  const before = fileLines[at.line - 1];
   if (before === undefined) return null;
-  if (before.trim() !== found) {
-    const value = /\.ya?ml$/.test(at.file) ? valueChange(edit, texts) : null;
+  if (before.trim() !== original) {
+    const value = /\.ya?ml$/.test(at.file) ? valueChange(edit, fileLines) : null;
     return value === null ? null : { ...value, after: [value.after] };
   }
   const indent = before.slice(0, before.length - before.trimStart().length);
   return { line: at.line, before, after: lines.map((line) => indent + line) };
 }
 
-/** Of several edits of one line the first counts: another one comes with the next check. */
-function changed(file: string, edits: readonly Edit[]): ChangedFile | null {
+/**
+ * Applies edits to one file's text; null if nothing changes. Only the first edit of a line is applied; the
+ * next `check` offers the others again.
+ */
+function applyEdits(file: string, edits: readonly Edit[]): ChangedFile | null {
   const opened = readText(file);
   if ('error' in opened) return null;
-  const end = opened.text.includes('\r\n') ? '\r\n' : '\n';
-  const texts = opened.text.split(end);
+  const lineEnding = opened.text.includes('\r\n') ? '\r\n' : '\n';
+  const fileLines = opened.text.split(lineEnding);
   const changes = new Map<number, Change>();
   for (const edit of edits) {
-    const change = changeOf(edit, texts);
+    const change = changeOf(edit, fileLines);
     const isSame = change?.after.join('\n') === change?.before;
     if (change !== null && !isSame && !changes.has(change.line)) changes.set(change.line, change);
   }
   if (changes.size === 0) return null;
-  const text = texts.flatMap((line, index) => changes.get(index + 1)?.after ?? [line]).join(end);
+  const text = fileLines.flatMap((line, index) => changes.get(index + 1)?.after ?? [line]).join(lineEnding);
   return { file, text, changes: [...changes.values()].sort((a, b) => a.line - b.line) };
 }
 
@@ -53,7 +59,7 @@ export function mended(findings: readonly Finding[]): readonly ChangedFile[] {
   const edits = findings.flatMap((finding) => finding.edits);
   return [...new Set(edits.map(({ at }) => at.file))]
     .map((file) =>
-      changed(
+      applyEdits(
         file,
         edits.filter(({ at }) => at.file === file),
       ),

@@ -1,4 +1,4 @@
-/** Reads a deployment for `check`: whatever is wrong with it, as much of it as can be read. */
+/** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
 import { readBoxes } from '../../domain/deployment/boxes.ts';
 import { FLAT } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -9,17 +9,20 @@ import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/source.ts';
 
-/** What Docker Compose does not even read is a finding, too; a path that leads to no deployment is not. */
-function refusedFile(error: unknown, path: string): LintContext {
+/**
+ * Turns a load error into a context without nodes, so that a file that Docker Compose rejects becomes a
+ * finding. Rethrows the error if the path is not a deployment at all.
+ */
+function contextForRejectedFile(error: unknown, path: string): LintContext {
   if (!(error instanceof InputError)) throw error;
   const { diagnostics } = error;
   const [first] = diagnostics;
-  // Of configuration files alone it may only be unclear who is who.
-  const isOther = ({ message, at, rule }: Diagnostic) =>
+  // With plain config files, an error without a rule id may only mean that the nodes could not be identified.
+  const isNotAFinding = ({ message, at, rule }: Diagnostic) =>
     (rule === undefined && !/\.ya?ml$/.test(at.file)) ||
     pathKind(at.file) !== 'file' ||
     NO_DEPLOYMENT.test(message);
-  if (first === undefined || diagnostics.some(isOther)) throw error;
+  if (first === undefined || diagnostics.some(isNotAFinding)) throw error;
   const none = new Map();
   const problems = [...diagnostics];
   const draft = {
@@ -36,25 +39,25 @@ function refusedFile(error: unknown, path: string): LintContext {
 
 const NO_DEPLOYMENT = /^(?:this is no compose file|the file has no services|cannot read|the file is)/;
 
-/** @throws InputError when there is nothing to look at. */
-export function inspect(path: string, reading: LoadOptions): LintContext {
-  let found: Found;
+/** @throws InputError if the path holds no deployment. */
+export function inspect(path: string, options: LoadOptions): LintContext {
+  let files: Found;
   try {
-    found = readFiles(path, reading, true);
+    files = readFiles(path, options, true);
   } catch (error) {
-    return refusedFile(error, path);
+    return contextForRejectedFile(error, path);
   }
-  return siteIn(found);
+  return contextFromFiles(files);
 }
 
-function siteIn({ draft: found, boxes, compose }: Found): LintContext {
-  const { sentinels, redis, problems } = found;
-  // Of Sentinels that do not start nobody knows what they would watch.
-  const isRead = sentinels.length === 0 ? !hasErrors(problems) : true;
-  const draft = checkStructure(found, isRead, true);
+function contextFromFiles({ draft: rawDraft, boxes, compose }: Found): LintContext {
+  const { sentinels, redis, problems } = rawDraft;
+  // If no Sentinel could be read because of errors, the monitored masters are unknown.
+  const areSentinelsRead = sentinels.length === 0 ? !hasErrors(problems) : true;
+  const draft = checkStructure(rawDraft, areSentinelsRead, true);
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
-  const own: Problems = [];
-  const named = readBoxes(boxes, names, own);
-  problems.push(...own);
-  return siteOf(draft, named, compose === undefined ? null : containersOf(compose));
+  const hostGroupProblems: Problems = [];
+  const hostGroups = readBoxes(boxes, names, hostGroupProblems);
+  problems.push(...hostGroupProblems);
+  return siteOf(draft, hostGroups, compose === undefined ? null : containersOf(compose));
 }

@@ -1,4 +1,4 @@
-/** What findings cost with the values of this deployment: played, not guessed. */
+/** Measures what a finding costs by simulating its outage with the deployment's own settings. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
@@ -18,125 +18,144 @@ import { deploymentOf, heirIn, withHeir, without } from './staging.ts';
 
 const SEED = 1;
 
-/** An answer is wanted at once: what is graver comes first. */
-const MOST_RUNS = 4;
-/** Of all runs together: in a fresh process an event takes ten times as long as later. */
-const MOST_EVENTS = 12_000;
+/** Simulation budget per check, to keep the command fast. The most severe findings are simulated first. */
+const MAX_RUNS = 4;
+/**
+ * Event budget for all runs together. In a fresh process an event takes ten times as long as after warm-up.
+ */
+const MAX_EVENTS = 12_000;
 
 const STEP_US = 2_000_000;
-/** An application that is served writes more often. */
-const SERVED_US = 500_000;
+/** Writes count as working again if one was acknowledged within this time. */
+const RECENT_ACK_US = 500_000;
 
-/** To the end, or until the application writes again. */
+/** Runs until the application can write again, or to the end of the scenario. */
 function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
   const { cluster } = experiment.simulation;
-  const isServed = (): boolean =>
-    recordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, SERVED_US));
-  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isServed });
+  const isWritable = (): boolean =>
+    recordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
+  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isWritable });
 }
 
-function sceneOf(
+function faultContextOf(
   deployment: Deployment,
   { group, crashAt, backAt }: MasterPlan,
   fault: Fault,
 ): FaultContext | null {
   const { master } = group;
-  const heir = heirIn(deployment, group, fault.heirs ?? [master]);
-  if (heir === undefined) return null;
+  const nextMaster = heirIn(deployment, group, fault.nextMasterCandidates ?? [master]);
+  if (nextMaster === undefined) return null;
   return {
     ...group,
     awayMs: backAt - crashAt,
     nodes: fault.nodes ?? [master],
-    heir,
+    nextMaster,
     application: fault.application ?? '',
     timeoutMs: fault.timeoutMs ?? 0,
     library: fault.library ?? '',
   };
 }
 
-interface Shown {
+interface CachedRun {
   readonly scenario: Scenario;
   readonly run: RunDocument;
 }
 
-/** Plays each course once, whatever asks for it. */
-class Stage {
+/**
+ * Simulates the outages of one deployment. Each distinct run is simulated once and shared between findings.
+ */
+class CostSimulator {
   readonly #deployment: Deployment | null;
-  readonly #runs = new Map<string, Shown>();
+  readonly #runs = new Map<string, CachedRun>();
   #events = 0;
-  /** Masters that nobody can write to, whatever happens. */
-  readonly #useless = new Set<string>();
-  /** Masters that nobody replaces. */
-  readonly #hopeless = new Set<string>();
+  /** Masters that accepted no write at all in a run. */
+  readonly #unwritableMasters = new Set<string>();
+  /** Masters for which a run has shown that no failover happens. */
+  readonly #mastersWithoutFailover = new Set<string>();
 
-  constructor(site: LintContext) {
-    this.#deployment = deploymentOf(site);
+  constructor(context: LintContext) {
+    this.#deployment = deploymentOf(context);
   }
 
   cost(fault: Fault): Played | null {
     if (this.#deployment === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
-    const deployment = without(this.#deployment, fault.useless ?? [], [master]);
+    const deployment = without(this.#deployment, fault.unusableNodes ?? [], [master]);
     const plan = plansOf(deployment).find((each) => each.group.master === master);
-    const scene = plan === undefined ? null : sceneOf(deployment, plan, fault);
-    if (scene === null) return null;
-    const { course, cost: costIn, isOfFailovers, changed } = OUTAGES[fault.outage];
-    const isAboutFailover = isOfFailovers && (scene.nodes.includes(master) || scene.heir !== master);
-    // Whatever else is wrong costs nothing more.
-    if (this.#useless.has(master) || (isAboutFailover && this.#hopeless.has(master))) return null;
-    const isThere = (name: string) =>
+    const faultContext = plan === undefined ? null : faultContextOf(deployment, plan, fault);
+    if (faultContext === null) return null;
+    const { schedule, cost: readCost, involvesFailover, modifyDeployment } = OUTAGES[fault.outage];
+    const isAboutFailover =
+      involvesFailover && (faultContext.nodes.includes(master) || faultContext.nextMaster !== master);
+    // An earlier finding already causes this outage, so this one adds no cost.
+    if (this.#unwritableMasters.has(master) || (isAboutFailover && this.#mastersWithoutFailover.has(master)))
+      return null;
+    const exists = (name: string) =>
       [...deployment.redis, ...deployment.sentinels].some((node) => node.name === name);
-    if (!scene.nodes.every(isThere)) return null;
-    const staged = withHeir(deployment, scene);
-    const shown = this.#show(changed?.(staged, scene) ?? staged, course(scene), plan!.client, fault, scene);
-    const cost = shown && costIn(shown.run, scene);
+    if (!faultContext.nodes.every(exists)) return null;
+    const biased = withHeir(deployment, faultContext);
+    const result = this.#simulate(
+      modifyDeployment?.(biased, faultContext) ?? biased,
+      schedule(faultContext),
+      plan!.client,
+      fault,
+      faultContext,
+    );
+    const cost = result && readCost(result.run, faultContext);
     if (cost === null) return null;
-    const { run, scenario } = shown!;
-    if (run.clients.every(({ acked }) => acked === 0) && fault.useless === undefined)
-      this.#useless.add(master);
-    if (fault.outage === 'no-failover' && fault.useless === undefined && scene.nodes.length === 1)
-      this.#hopeless.add(master);
-    // The application writes to another master.
+    const { run, scenario } = result!;
+    if (run.clients.every(({ acked }) => acked === 0) && fault.unusableNodes === undefined)
+      this.#unwritableMasters.add(master);
+    if (
+      fault.outage === 'no-failover' &&
+      fault.unusableNodes === undefined &&
+      faultContext.nodes.length === 1
+    )
+      this.#mastersWithoutFailover.add(master);
+    // Zero downtime means that the application writes to another master.
     return cost.withoutWritesMs === 0 ? null : { ...cost, seed: SEED, scenario };
   }
 
-  #show(
+  #simulate(
     deployment: Deployment,
-    course: FaultSchedule,
+    schedule: FaultSchedule,
     client: string,
     fault: Fault,
-    { heir, nodes }: FaultContext,
-  ): Shown | null {
-    const staged = OUTAGES[fault.outage].changed === undefined ? null : [fault.outage, nodes];
-    const key = JSON.stringify([client, course, staged, heir, fault.useless]);
-    const known = this.#runs.get(key);
-    const isEnough = this.#runs.size === MOST_RUNS || this.#events > MOST_EVENTS;
-    if (known !== undefined || isEnough) return known ?? null;
+    { nextMaster, nodes }: FaultContext,
+  ): CachedRun | null {
+    const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
+    const key = JSON.stringify([client, schedule, variant, nextMaster, fault.unusableNodes]);
+    const cached = this.#runs.get(key);
+    const isOverBudget = this.#runs.size === MAX_RUNS || this.#events > MAX_EVENTS;
+    if (cached !== undefined || isOverBudget) return cached ?? null;
     const test = failoverTest(deployment);
     const application = test.clients.find(({ name }) => name === client)!;
     const scenario = {
       ...test,
-      durationUs: 1000 * course.lastsMs,
-      clients: [{ ...application, ...course.client }],
-      timeline: course.timeline,
+      durationUs: 1000 * schedule.lastsMs,
+      clients: [{ ...application, ...schedule.client }],
+      timeline: schedule.timeline,
     };
     const experiment = new Experiment(preparedFrom(scenario), SEED);
-    const play =
-      course.pauseAtMs === undefined
+    const simulation =
+      schedule.outageStartMs === undefined
         ? experiment.run()
-        : runUntilWritable(experiment, scenario.clients[0]!, 1000 * course.pauseAtMs);
-    this.#events += play.cluster.world.handled;
-    const shown = { scenario, run: play.document() };
-    this.#runs.set(key, shown);
-    return shown;
+        : runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
+    this.#events += simulation.cluster.world.handled;
+    const result = { scenario, run: simulation.document() };
+    this.#runs.set(key, result);
+    return result;
   }
 }
 
-const stages = new WeakMap<LintContext, Stage>();
+const simulators = new WeakMap<LintContext, CostSimulator>();
 
-/** What a fault costs; null: it cannot be played, a run shows nothing of it, or enough was played. */
-export function costOf(site: LintContext, fault: Fault): Played | null {
-  const stage = stages.get(site) ?? new Stage(site);
-  stages.set(site, stage);
-  return stage.cost(fault);
+/**
+ * Returns the simulated cost of a fault. Null if the fault cannot be simulated, the run shows no effect, or
+ * the budget is used up.
+ */
+export function costOf(context: LintContext, fault: Fault): Played | null {
+  const simulator = simulators.get(context) ?? new CostSimulator(context);
+  simulators.set(context, simulator);
+  return simulator.cost(fault);
 }

@@ -1,3 +1,6 @@
+/**
+ * Lint rule: a simulated master crash causes more downtime than the `promise` under `x-sentinelsim` allows.
+ */
 import type { Fault } from '../../input/lint/fault.ts';
 import type { PlayedRule } from '../../input/lint/rule.ts';
 import { nameOf } from '../../input/lint/site.ts';
@@ -13,14 +16,14 @@ export const slowerThanPromised: PlayedRule = {
   costs: 'Whoever relies on the promise waits in vain.',
   mend: 'A shorter down-after-milliseconds, or another promise.',
   source: 'A run of this deployment',
-  find: (site) => {
-    const node = child(site.compose?.project.extension ?? undefined, 'promise');
+  find: (context) => {
+    const node = child(context.compose?.project.extension ?? undefined, 'promise');
     const promisedUs = node?.kind === 'scalar' ? parseDuration(node.text) : null;
     if (node === undefined || promisedUs === null) return [];
-    return site.groups.flatMap((group) => {
+    return context.groups.flatMap((group) => {
       const fault: Fault = { outage: 'death', group };
-      const lasted = costOf(site, fault)?.withoutWritesMs;
-      if (lasted === undefined || lasted * 1000 <= promisedUs) return [];
+      const downtimeMs = costOf(context, fault)?.withoutWritesMs;
+      if (downtimeMs === undefined || downtimeMs * 1000 <= promisedUs) return [];
       const message = `Writes are promised again ${setting(promisedUs / 1000)} after ${nameOf(group.master)} dies, and it can take longer.`;
       return [{ at: node.at, message, fault }];
     });

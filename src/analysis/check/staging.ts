@@ -1,4 +1,7 @@
-/** The deployment as it is played: without what does not start, and forgetful where restarts are. */
+/**
+ * Builds the deployment that `check` simulates: nodes that do not start are removed, and config rewrites that
+ * a restart would lose are not kept.
+ */
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { fileOf, keptBy } from '../../input/lint/rewriting.ts';
@@ -6,49 +9,64 @@ import { type LintContext, nameOf } from '../../input/lint/site.ts';
 import { refusedIn } from '../../input/lint/starting.ts';
 import type { Group } from '../../simulation/run/groups.ts';
 
-/** What a start script writes anew is lost by a restart, as in a file that cannot be written. */
-function withLoss<Draft extends RedisDraft | SentinelDraft>(site: LintContext, draft: Draft): Draft['node'] {
+/**
+ * Marks a node's config file as not replaceable if a restart loses its rewrites, e.g. because a start script
+ * regenerates the file.
+ */
+function withLostRewrites<Draft extends RedisDraft | SentinelDraft>(
+  context: LintContext,
+  draft: Draft,
+): Draft['node'] {
   const { node } = draft;
-  const { loss } = keptBy(site, draft);
+  const { loss } = keptBy(context, draft);
   const isLost = node.configFile === 'writable' && loss !== null;
   return isLost ? { ...node, configFile: 'not-replaceable' } : node;
 }
 
-/** Sentinels with one file have the id that the first of them wrote there. */
-function withId(node: SentinelNode, file: string, files: readonly string[]): SentinelNode {
-  const place = files.indexOf(file);
-  const isShared = file !== '' && files.lastIndexOf(file) !== place && node.config.myId === '';
-  const myId = (place + 1).toString(16).padStart(40, '0');
+/**
+ * Gives Sentinels that share a config file the same id, as all of them read the id that the first one wrote.
+ */
+function withSharedId(node: SentinelNode, file: string, files: readonly string[]): SentinelNode {
+  const index = files.indexOf(file);
+  const isShared = file !== '' && files.lastIndexOf(file) !== index && node.config.myId === '';
+  const myId = (index + 1).toString(16).padStart(40, '0');
   return isShared ? { ...node, config: { ...node.config, myId } } : node;
 }
 
-/** Of `masters` the others know, and go on looking for them. */
+/**
+ * Removes the named nodes. Those among `masters` stay but are made unreachable, because the other nodes still
+ * try to connect to them.
+ */
 export function without(
   deployment: Deployment,
   names: readonly string[],
   masters: readonly string[],
 ): Deployment {
   if (names.length === 0) return deployment;
-  const lost = masters.filter((name) => names.includes(name));
-  const isThere = ({ name }: RedisNode | SentinelNode) => !names.includes(name) || lost.includes(name);
+  const failedMasters = masters.filter((name) => names.includes(name));
+  const isKept = ({ name }: RedisNode | SentinelNode) =>
+    !names.includes(name) || failedMasters.includes(name);
   return {
     ...deployment,
-    redis: deployment.redis.filter(isThere).map((node) => deaf(node, lost)),
-    sentinels: deployment.sentinels.filter(isThere),
+    redis: deployment.redis.filter(isKept).map((node) => makeUnreachable(node, failedMasters)),
+    sentinels: deployment.sentinels.filter(isKept),
   };
 }
 
-/** Null: nobody knows what would run. */
-export function deploymentOf(site: LintContext): Deployment | null {
-  const { draft, boxes, compose } = site;
-  const refused = refusedIn(site);
-  if (refused === null) return null;
-  const files = draft.sentinels.map((each) => fileOf(site, each));
-  const whole: Deployment = {
+/**
+ * Returns the deployment to simulate. Null if it is unclear which nodes would start, or if an application
+ * would have no node to connect to.
+ */
+export function deploymentOf(context: LintContext): Deployment | null {
+  const { draft, boxes, compose } = context;
+  const failedNodes = refusedIn(context);
+  if (failedNodes === null) return null;
+  const files = draft.sentinels.map((each) => fileOf(context, each));
+  const full: Deployment = {
     name: 'check',
-    redis: draft.redis.map((each) => withLoss(site, each) as RedisNode),
-    sentinels: draft.sentinels.map((each, place) =>
-      withId(withLoss(site, each) as SentinelNode, files[place]!, files),
+    redis: draft.redis.map((each) => withLostRewrites(context, each) as RedisNode),
+    sentinels: draft.sentinels.map((each, index) =>
+      withSharedId(withLostRewrites(context, each) as SentinelNode, files[index]!, files),
     ),
     boxes,
     aliases: draft.aliases,
@@ -57,44 +75,57 @@ export function deploymentOf(site: LintContext): Deployment | null {
     wiring: draft.wiring,
     notes: [],
   };
-  const masters = site.groups.map(({ master }) => nameOf(master)).filter((name) => refused.includes(name));
-  const rest = without(whole, refused, masters);
-  // Without Sentinels applications ask the master, wherever it is.
-  const isAsked = rest.redis.length > 0 && (masters.length === 0 || rest.sentinels.length > 0);
-  return isAsked ? rest : null;
+  const masters = context.groups
+    .map(({ master }) => nameOf(master))
+    .filter((name) => failedNodes.includes(name));
+  const rest = without(full, failedNodes, masters);
+  // Without Sentinels, applications connect to the master directly, so the master must start.
+  const isUsable = rest.redis.length > 0 && (masters.length === 0 || rest.sentinels.length > 0);
+  return isUsable ? rest : null;
 }
 
-/** A master that does not start is where nobody asks. */
-function deaf(node: RedisNode, names: readonly string[]): RedisNode {
+/** Models a master that does not start by moving it to a port that no client uses. */
+function makeUnreachable(node: RedisNode, names: readonly string[]): RedisNode {
   return names.includes(node.name) ? { ...node, config: { ...node.config, port: 1 } } : node;
 }
 
-/** Of these, one that Sentinels may choose, or the master. */
+/**
+ * Picks the next master from `candidates`: the current master if listed, otherwise a replica that the
+ * Sentinels may promote. Undefined if there is none.
+ */
 export function heirIn(
   { redis }: Deployment,
   { master, servers, sentinels }: Group,
-  wanted: readonly string[],
+  candidates: readonly string[],
 ): string | undefined {
-  if (wanted.includes(master)) return master;
-  const fit = redis.filter(
+  if (candidates.includes(master)) return master;
+  const eligible = redis.filter(
     ({ name, config }) => name !== master && servers.includes(name) && config.replicaPriority > 0,
   );
-  const least = Math.min(...fit.map(({ config }) => config.replicaPriority));
+  const bestPriority = Math.min(...eligible.map(({ config }) => config.replicaPriority));
   return sentinels.length === 0
     ? undefined
-    : fit.find(({ name, config }) => wanted.includes(name) && config.replicaPriority === least)?.name;
+    : eligible.find(
+        ({ name, config }) => candidates.includes(name) && config.replicaPriority === bestPriority,
+      )?.name;
 }
 
-/** Among equals it is luck who is chosen. */
+/**
+ * Makes the Sentinels prefer the intended replica. Among replicas of equal priority their choice would be
+ * random.
+ */
 export function withHeir(
   deployment: Deployment,
-  { master, heir }: { readonly master: string; readonly heir: string },
+  { master, nextMaster }: { readonly master: string; readonly nextMaster: string },
 ): Deployment {
-  if (heir === master) return deployment;
-  const behind = (node: RedisNode): RedisNode => ({
+  if (nextMaster === master) return deployment;
+  const deprioritize = (node: RedisNode): RedisNode => ({
     ...node,
     config: { ...node.config, replicaPriority: node.config.replicaPriority + 1 },
   });
-  const isOther = ({ name, config }: RedisNode) => name !== heir && config.replicaPriority > 0;
-  return { ...deployment, redis: deployment.redis.map((node) => (isOther(node) ? behind(node) : node)) };
+  const isOther = ({ name, config }: RedisNode) => name !== nextMaster && config.replicaPriority > 0;
+  return {
+    ...deployment,
+    redis: deployment.redis.map((node) => (isOther(node) ? deprioritize(node) : node)),
+  };
 }

@@ -1,22 +1,28 @@
-/** Commands that Sentinels send under a name that a server does not know them by (R-NAME-2). */
+/**
+ * Finds commands that a Sentinel sends under a name that a server does not know, because of `rename-command`
+ * (R-NAME-2).
+ */
 import { commandNames, commandOf } from '../../../models/renaming.ts';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import { list } from '../../util/text/numbers.ts';
 import type { Hit } from './rule.ts';
 import { type Group, lineOf, nameOf, serversOf, type Watcher } from './site.ts';
 
-/** Without them a Sentinel promotes nobody. */
-const NEEDED = ['PING', 'INFO', 'SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC'];
+/** Commands that a Sentinel needs to promote a replica. */
+const REQUIRED_COMMANDS = ['PING', 'INFO', 'SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC'];
 
 function isKnown(command: string, { master }: Watcher, { node }: RedisDraft): boolean {
   const name = master.renamedCommands[command] ?? command;
   return commandOf(commandNames(node.config.renamedCommands), name) === command;
 }
 
-/** A Sentinel can be told the new name of a command, if there is one. */
-function mendOf(command: string, { master }: Watcher, { node }: RedisDraft): string {
+/**
+ * Returns the fix: configure the Sentinel with the command's new name, or first give a disabled command a
+ * name.
+ */
+function fixFor(command: string, { master }: Watcher, { node }: RedisDraft): string {
   const names = commandNames(node.config.renamedCommands);
-  const [name] = [...names].find(([, meant]) => meant === command) ?? [];
+  const [name] = [...names].find(([, original]) => original === command) ?? [];
   return name === undefined
     ? `${command} has no name at ${node.name}: rename-command ${command} <another name>, and the same for the Sentinels`
     : `sentinel rename-command ${master.name} ${command} ${name}`;
@@ -24,29 +30,31 @@ function mendOf(command: string, { master }: Watcher, { node }: RedisDraft): str
 
 export function renamedIn(group: Group): readonly Hit[] {
   const servers = serversOf(group);
-  return group.watchers
-    .flatMap((watcher): readonly Hit[] => {
-      const { sentinel, master, at } = watcher;
-      const strange = NEEDED.filter((command) =>
-        servers.some((server) => !isKnown(command, watcher, server)),
+  return group.monitors
+    .flatMap((monitor): readonly Hit[] => {
+      const { sentinel, master, at } = monitor;
+      const unknownCommands = REQUIRED_COMMANDS.filter((command) =>
+        servers.some((server) => !isKnown(command, monitor, server)),
       );
-      if (strange.length > 0) {
-        const deaf = servers.filter((server) => NEEDED.some((command) => !isKnown(command, watcher, server)));
+      if (unknownCommands.length > 0) {
+        const affectedServers = servers.filter((server) =>
+          REQUIRED_COMMANDS.some((command) => !isKnown(command, monitor, server)),
+        );
         return [
           {
-            at: lineOf(deaf[0]!, ...strange.map((command) => `rename-command ${command}`)),
-            message: `${nameOf(sentinel)} sends ${list(strange)} under ${strange.length === 1 ? 'a name' : 'names'} that ${list(deaf.map(nameOf))} ${deaf.length === 1 ? 'does' : 'do'} not know: it never promotes a replica.`,
-            mend: strange.map((command) => mendOf(command, watcher, deaf[0]!)).join('; '),
+            at: lineOf(affectedServers[0]!, ...unknownCommands.map((command) => `rename-command ${command}`)),
+            message: `${nameOf(sentinel)} sends ${list(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${list(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not know: it never promotes a replica.`,
+            fix: unknownCommands.map((command) => fixFor(command, monitor, affectedServers[0]!)).join('; '),
           },
         ];
       }
-      const isDeaf = master.renamedCommands.SUBSCRIBE !== undefined;
-      return isDeaf && servers.some((server) => isKnown('SUBSCRIBE', watcher, server))
+      const renamesSubscribe = master.renamedCommands.SUBSCRIBE !== undefined;
+      return renamesSubscribe && servers.some((server) => isKnown('SUBSCRIBE', monitor, server))
         ? [
             {
               at,
               message: `${nameOf(sentinel)} sends SUBSCRIBE under another name: it aborts at the first message of another Sentinel.`,
-              mend: 'do not rename SUBSCRIBE',
+              fix: 'do not rename SUBSCRIBE',
             },
           ]
         : [];

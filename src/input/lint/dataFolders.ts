@@ -1,4 +1,4 @@
-/** Where servers keep their data, and what of it outlives their containers. */
+/** Finds where Redis servers store their data, and whether that storage outlives the container. */
 import { join, posix } from 'node:path';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import { machineOf } from '../../domain/deployment/whereabouts.ts';
@@ -9,18 +9,21 @@ import { mountOf } from '../docker/files.ts';
 import { type LintContext, lineOf } from './site.ts';
 
 export interface DataFolder {
-  /** A named volume, or a folder of the machine, with the way in it; null: gone with the container. */
+  /**
+   * Identifies the storage: the machine, the named volume or host folder, and the path inside it. Null if the
+   * data is lost with the container.
+   */
   readonly store: string | null;
-  /** Where it is mounted. */
+  /** Position of the mount, or of the `dir` directive. */
   readonly at: Position | null;
 }
 
-/** As the server sees it. */
+/** Returns the path of the data folder inside the container. */
 export function folderOf({ server, image }: Origin, { node }: RedisDraft): string {
   const dir = node.config.unmodelled.dir ?? '';
-  const own =
+  const workingFolder =
     image.flavour === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
-  return posix.resolve(own, dir);
+  return posix.resolve(workingFolder, dir);
 }
 
 export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
@@ -36,7 +39,10 @@ export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
   return { store: base === null ? null : `${machine}:${join(base, inside)}`, at: mount.at };
 }
 
-/** Of configuration files alone only an absolute path tells where the data are: on the machine of the server. */
+/**
+ * Returns a server's data folder. With plain config files the folder is known only if `dir` is absolute; it
+ * is then on the server's machine.
+ */
 export function dataFolderIn({ draft, compose }: LintContext, server: RedisDraft): DataFolder {
   const { name, config } = server.node;
   const origin = compose?.origins.get(name);
@@ -46,7 +52,7 @@ export function dataFolderIn({ draft, compose }: LintContext, server: RedisDraft
   return { store: `${machineOf(name, draft.wiring)}:${posix.resolve(dir)}`, at: lineOf(server, 'dir') };
 }
 
-/** Whether it saves anything at all. */
+/** Whether a server persists data at all, by AOF or RDB. */
 export function saves({ node: { config } }: RedisDraft): boolean {
   return config.appendonly || config.save.length > 0;
 }

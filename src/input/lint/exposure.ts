@@ -1,4 +1,7 @@
-/** Who reaches a node from outside of its project: by published ports, or on the host's own network. */
+/**
+ * Determines whether a node is reachable from outside its Compose project, through published ports or host
+ * networking.
+ */
 import { listensLocally } from '../../../models/acl/door.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
@@ -11,48 +14,54 @@ import type { Compose } from './site.ts';
 
 type Exposure = 'everybody' | 'this-machine' | 'nobody';
 
-/** The service whose ports are its own: that of its container, or the one whose network it uses. */
+/**
+ * Returns the service that publishes a node's ports: its own, or the one whose network namespace it shares.
+ */
 function publisherOf(compose: Compose, node: string): ComposeService | undefined {
-  const place = compose.origins.get(node)?.place;
-  const shared = compose.project.services.find(({ name }) => name === place?.sharesWith);
-  return shared ?? place?.service;
+  const container = compose.origins.get(node)?.place;
+  const shared = compose.project.services.find(({ name }) => name === container?.sharesWith);
+  return shared ?? container?.service;
 }
 
-/** On the network of the host, where every port is open without being published. */
+/** Whether a node uses host networking, where every port is open without being published. */
 export function isOnHost(compose: Compose, { node }: RedisDraft | SentinelDraft): boolean {
   return compose.origins.get(node.name)?.place.sharesWith === HOST_NETWORK;
 }
 
 export function exposureOf(compose: Compose | null, draft: RedisDraft | SentinelDraft): Exposure {
   const { node } = draft;
-  const place = compose?.origins.get(node.name)?.place;
-  if (place === undefined) return 'nobody';
-  if (place.sharesWith === HOST_NETWORK) return listensLocally(node.config) ? 'this-machine' : 'everybody';
+  const container = compose?.origins.get(node.name)?.place;
+  if (container === undefined) return 'nobody';
+  if (container.sharesWith === HOST_NETWORK)
+    return listensLocally(node.config) ? 'this-machine' : 'everybody';
   const published = (publisherOf(compose!, node.name)?.ports ?? []).filter(({ target }) =>
     listensOn(node, target),
   );
-  // Docker passes on what comes to the address of the container, never to its own 127.0.0.1.
+  // Docker forwards published ports to the container's address, never to its 127.0.0.1.
   if (published.length === 0 || listensLocally(node.config)) return 'nobody';
   return published.every(({ address }) => address !== null && isLoopback(address))
     ? 'this-machine'
     : 'everybody';
 }
 
-/** Where the port is published. */
+/** Returns the position in the Compose file that exposes a node's port. */
 export function portAt(compose: Compose | null, { node }: RedisDraft | SentinelDraft): Position {
   const service = compose === null ? undefined : publisherOf(compose, node.name);
   const ports = itemsOf(child(service?.yaml, 'ports'));
-  const own = ports.find((port) => Number(childText(port, 'target')) === node.config.port);
+  const portEntry = ports.find((port) => Number(childText(port, 'target')) === node.config.port);
   const mode = child(service?.yaml, 'network_mode');
-  return (childText(service?.yaml, 'network_mode') === 'host' ? mode : (own ?? mode))?.at ?? node.at;
+  return (childText(service?.yaml, 'network_mode') === 'host' ? mode : (portEntry ?? mode))?.at ?? node.at;
 }
 
-/** Somebody has turned protected mode off, so that other machines get in: all that is known where no container says who reaches it. */
+/**
+ * Whether the config turns protected mode off and is not bound to loopback only. Without containers this is
+ * the only sign that other machines can connect.
+ */
 export function isUnlocked({ node, places }: RedisDraft | SentinelDraft): boolean {
   return places.get('protected-mode')?.words[1]?.text === 'no' && !listensLocally(node.config);
 }
 
 export function listensOn({ config }: RedisNode | SentinelNode, port: number): boolean {
-  const encrypted = 'unmodelled' in config ? Number(config.unmodelled['tls-port'] ?? 0) : 0;
-  return config.port === port || encrypted === port;
+  const tlsPort = 'unmodelled' in config ? Number(config.unmodelled['tls-port'] ?? 0) : 0;
+  return config.port === port || tlsPort === port;
 }

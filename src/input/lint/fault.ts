@@ -1,4 +1,4 @@
-/** What a finding is about, so that it can be played (`played.ts`). */
+/** Describes the outage that a finding warns about, so that `check` can simulate it and measure its cost. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { type Group, nameOf, serversOf } from './site.ts';
@@ -6,75 +6,75 @@ import { type Group, nameOf, serversOf } from './site.ts';
 export type OutageName =
   /** The master does not start. */
   | 'never-there'
-  /** The machine with all nodes restarts. */
+  /** The machine that hosts all nodes reboots. */
   | 'reboot'
-  /** Nodes die, and are started again later. */
+  /** Nodes crash and are restarted later. */
   | 'death'
-  /** The same, where only a failover that does not come is worth a word. */
+  /** Like `death`, but reported only if no failover happens. */
   | 'no-failover'
-  /** All servers die, and the replicas are back when the first attempt at a failover has failed. */
+  /** All servers crash, and the replicas return after the first failover attempt has failed. */
   | 'late-replicas'
-  /** The old master comes back, and the new one does not let it in. */
+  /** The old master returns after a failover, and the new master rejects it. */
   | 'no-return'
-  /** The master dies, and is started again before anybody has noticed. */
+  /** The master crashes and restarts before the Sentinels notice. */
   | 'restart'
-  /** The same after another server has died that saves into the same folder. */
+  /** The master restarts after the crash of another server that saves to the same folder. */
   | 'shared-folder'
-  /** All containers are made anew. */
+  /** All containers are recreated. */
   | 'made-anew'
-  /** Containers are made anew, and somebody else has the address of the master. */
+  /** The containers are recreated, and the master no longer has its old IP address. */
   | 'moved'
-  /** The machine of the master is cut off, with an application on it. */
+  /** The master's machine is isolated, together with an application on it. */
   | 'cut-off'
-  /** The master hangs for a little longer than down-after. */
+  /** The master pauses for slightly longer than down-after-milliseconds. */
   | 'stall'
-  /** One Sentinel, and no other, does not reach a healthy master. */
+  /** A single Sentinel cannot reach a healthy master. */
   | 'one-blind'
-  /** The master dies, and each look-up of its name takes long to fail. */
+  /** The master crashes, and every DNS lookup of its hostname is slow to fail. */
   | 'name-gone'
-  /** Somebody empties a server. */
+  /** A client sends FLUSHALL to the master. */
   | 'emptied'
-  /** Somebody has Sentinels forget the master, which then dies. */
+  /** A client sends SENTINEL REMOVE to the Sentinels, and then the master crashes. */
   | 'forgotten'
-  /** Another server is made the master, and restarts at once. */
+  /** A replica is promoted and restarts soon afterwards. */
   | 'new-master-restarts'
-  /** The same, where what it has not saved is worth a word. */
+  /** Like `new-master-restarts`, but measures lost writes instead of downtime. */
   | 'new-master-forgets'
-  /** Another server is made the master, and cut off with an application beside it. */
+  /** A replica is promoted and then isolated, together with an application on its machine. */
   | 'new-master-cut-off'
-  /** The master dies, and before it is back so does the one that took over. */
+  /** The master crashes, and the promoted replica crashes too before the old master returns. */
   | 'new-master-dies'
-  /** Another server is made the master, and Sentinels restart. */
+  /** A replica is promoted, and then Sentinels restart. */
   | 'sentinels-restart'
-  /** The master dies, and an application goes on asking it alone. */
+  /** The master crashes, and an application keeps connecting only to that server. */
   | 'pinned'
-  /** The master dies, and with it the only Sentinel that an application asks. */
+  /** The master crashes together with the only Sentinel that an application knows. */
   | 'no-answer'
-  /** The master falls silent, and an application waits long for its answers. */
+  /** The master drops all packets, and an application has a long command timeout. */
   | 'silence'
-  /** The machine of the master is gone, and an application leaves its client library as it comes. */
+  /** The master's machine goes down, and an application uses its client library's default options. */
   | 'as-it-comes'
   /** An application writes to a replica. */
   | 'astray';
 
 export interface Fault {
   readonly outage: OutageName;
-  /** Undefined: none that is known. */
+  /** The affected master and its replicas. Undefined if unknown. */
   readonly group: Group | undefined;
-  /** Who is lost; the master, where it says nothing else. */
+  /** The nodes that fail. Defaults to the master. */
   readonly nodes?: readonly string[];
-  /** Replicas that it is about once they are the master: any of them. */
-  readonly heirs?: readonly string[];
-  /** Nodes that run, and might as well not: nobody understands them. */
-  readonly useless?: readonly string[];
+  /** Servers that show the problem once they are the master. Any one of them will do. */
+  readonly nextMasterCandidates?: readonly string[];
+  /** Nodes that run but that no other node can work with. They are simulated as absent. */
+  readonly unusableNodes?: readonly string[];
   readonly application?: string;
-  /** How long the application waits for an answer. */
+  /** The application's command timeout. */
   readonly timeoutMs?: number;
-  /** The client library of the application. */
+  /** The application's client library. */
   readonly library?: string;
 }
 
-/** What a run showed of it. */
+/** The cost of an outage as measured in a run: a description, and the downtime or the lost writes. */
 export interface Cost {
   readonly text: string;
   readonly withoutWritesMs?: number;
@@ -83,11 +83,14 @@ export interface Cost {
 
 export interface Played extends Cost {
   readonly seed: number;
-  /** What was played. */
+  /** The simulated scenario. */
   readonly scenario: Scenario;
 }
 
-/** Whether one of these would take over: all other servers die with the master. */
+/**
+ * Returns a fault that tests whether one of the named replicas can be promoted: the master and all other
+ * servers crash.
+ */
 export function leftTo(group: Group, names: readonly string[]): Fault {
   const nodes = serversOf(group)
     .map(nameOf)
@@ -95,12 +98,15 @@ export function leftTo(group: Group, names: readonly string[]): Fault {
   return { outage: 'no-failover', group, nodes };
 }
 
-/** Whether these Sentinels can do without the others: as many as may be missing die with the master. */
+/**
+ * Returns a fault that tests whether the named Sentinels contribute to a failover: the master crashes
+ * together with as many other Sentinels as a majority can spare.
+ */
 export function agreedBy(group: Group | undefined, names: readonly string[]): Fault {
   if (group === undefined) return { outage: 'no-failover', group };
-  const sentinels = group.watchers.map(({ sentinel }) => nameOf(sentinel));
+  const sentinels = group.monitors.map(({ sentinel }) => nameOf(sentinel));
   const others = sentinels.filter((name) => !names.includes(name));
-  const meant = new Set([...sentinels, ...names]).size;
-  const lost = others.slice(0, meant - majority(meant));
+  const total = new Set([...sentinels, ...names]).size;
+  const lost = others.slice(0, total - majority(total));
   return { outage: 'no-failover', group, nodes: [...lost, nameOf(group.master)] };
 }

@@ -1,4 +1,4 @@
-/** Rules at work: what they find at a site, without what its owner allows. */
+/** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
 import { inNamesOf } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -14,21 +14,22 @@ export interface Finding {
   readonly severity: Severity;
   readonly at: Position;
   readonly message: string;
+  /** The suggested fix. The name matches the key in the JSON output. */
   readonly mend: string;
   readonly edits: readonly Edit[];
-  /** Null: no run can show it. */
+  /** The outage to simulate. Null if no run can show the problem. */
   readonly fault: Fault | null;
-  /** What a run of this deployment showed of that. */
+  /** The simulated cost of `fault`. The name matches the key in the JSON output. */
   readonly played?: Played;
 }
 
-/** A rule that is named as allowed, and where. */
+/** A rule id listed under `allow`, with its position. */
 export interface Allowed {
   readonly id: string;
   readonly at: Position;
 }
 
-/** `x-sentinelsim: { allow: [rule] }`, or `{ allow: { rule: reason } }`. */
+/** Reads the suppressions in `x-sentinelsim: { allow: [rule] }` or `{ allow: { rule: reason } }`. */
 export function allowedIn({ compose }: LintContext): readonly Allowed[] {
   const node = child(compose?.project.extension ?? undefined, 'allow');
   return node?.kind === 'mapping'
@@ -36,14 +37,16 @@ export function allowedIn({ compose }: LintContext): readonly Allowed[] {
     : itemsOf(node).map((item) => ({ id: item.kind === 'scalar' ? item.text : '', at: item.at }));
 }
 
-function linesOf(file: string): readonly string[] {
+function readFileLines(file: string): readonly string[] {
   const opened = readText(file);
   return 'text' in opened ? opened.text.split(/\r?\n/) : [];
 }
 
-/** `# sentinelsim: allow <rule>, <reason>` at the end of the line, or on the one above it. */
-function isAllowedAt({ at, rule }: Finding, files: Map<string, readonly string[]>): boolean {
-  const lines = files.get(at.file) ?? linesOf(at.file);
+/**
+ * Whether `# sentinelsim: allow <rule>, <reason>` is at the end of the finding's line or on the line above.
+ */
+function isSuppressedInline({ at, rule }: Finding, files: Map<string, readonly string[]>): boolean {
+  const lines = files.get(at.file) ?? readFileLines(at.file);
   files.set(at.file, lines);
   const pattern = new RegExp(`#\\s*sentinelsim: allow ${rule.id}(?![\\w-])`);
   return [lines[at.line - 1], lines[at.line - 2]].some((line) => line !== undefined && pattern.test(line));
@@ -51,27 +54,29 @@ function isAllowedAt({ at, rule }: Finding, files: Map<string, readonly string[]
 
 export interface Found {
   readonly findings: readonly Finding[];
-  /** How many were left out because their owner allows them. */
+  /** Number of findings that the user has suppressed. */
   readonly allowed: number;
 }
 
-/** In the order of the rules. */
-export function find(site: LintContext, rules: readonly Rule[]): Found {
-  const allowed = new Set(allowedIn(site).map(({ id }) => id));
+/** Returns the findings in the order of `rules`. */
+export function find(context: LintContext, rules: readonly Rule[]): Found {
+  const allowed = new Set(allowedIn(context).map(({ id }) => id));
   const files = new Map<string, readonly string[]>();
-  const servers = site.draft.redis.map(({ node }) => node.server);
+  const servers = context.draft.redis.map(({ node }) => node.server);
   const all = rules.flatMap((rule) =>
-    rule.find(site).map(
-      ({ severity = rule.severity, mend = rule.mend, edits = [], ...hit }): Finding => ({
+    rule.find(context).map(
+      ({ severity = rule.severity, fix = rule.mend, edits = [], ...hit }): Finding => ({
         fault: null,
         ...hit,
         rule,
         severity,
-        mend: inNamesOf(servers, ownNotation(mend, edits, site)),
+        mend: inNamesOf(servers, ownNotation(fix, edits, context)),
         edits: edits.map((edit) => ({ ...edit, lines: edit.lines.map((line) => inNamesOf(servers, line)) })),
       }),
     ),
   );
-  const findings = all.filter((finding) => !allowed.has(finding.rule.id) && !isAllowedAt(finding, files));
+  const findings = all.filter(
+    (finding) => !allowed.has(finding.rule.id) && !isSuppressedInline(finding, files),
+  );
   return { findings, allowed: all.length - findings.length };
 }

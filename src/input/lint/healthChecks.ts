@@ -1,4 +1,7 @@
-/** Health checks by redis-cli that say nothing: its exit status is 0 for errors, too. */
+/**
+ * Finds redis-cli health checks that are misconfigured or meaningless: redis-cli exits with 0 even on an
+ * error reply.
+ */
 import { logIn, needsNoAuth } from '../../../models/acl/access.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
@@ -10,73 +13,83 @@ import { oncePerLine } from './reading.ts';
 import type { Hit } from './rule.ts';
 import { type Compose, nameOf } from './site.ts';
 
-/** The health check of a service, if it asks by redis-cli. */
+/** Returns a service's health check if it uses redis-cli, otherwise null. */
 export function redisCliCheckOf({
   yaml,
 }: ComposeService): { readonly text: string; readonly at: Position } | null {
   const check = child(yaml, 'healthcheck');
   const test = child(check, 'test');
-  const words = itemsOf(test).map((item: YamlNode) => (item.kind === 'scalar' ? item.text : ''));
-  const text = words.join(' ');
+  const args = itemsOf(test).map((item: YamlNode) => (item.kind === 'scalar' ? item.text : ''));
+  const text = args.join(' ');
   return test !== undefined && /\b(?:redis|valkey)-cli\b/.test(text) ? { text, at: test.at } : null;
 }
 
-/** The value of an option; null: it is not given, or a variable that only the container knows. */
-function optionIn(text: string, option: RegExp): string | null {
-  const found = new RegExp(`\\s(?:${option.source})[ =]?(?:'([^']*)'|"([^"]*)"|([^\\s|&;]+))`).exec(text);
-  return found?.slice(1).find((group) => group !== undefined) ?? null;
+/**
+ * Returns the value of a command-line option as written, which may be an unexpanded variable. Null if the
+ * option is absent.
+ */
+function optionValue(text: string, option: RegExp): string | null {
+  const match = new RegExp(`\\s(?:${option.source})[ =]?(?:'([^']*)'|"([^"]*)"|([^\\s|&;]+))`).exec(text);
+  return match?.slice(1).find((group) => group !== undefined) ?? null;
 }
 
-/** A word that only the container knows, where it may hold any option. */
+/** Matches a variable that is expanded only inside the container and could hold any option. */
 const UNKNOWN_OPTIONS = /(?:^|\s)[^\s-]\S*\s+\$\{?\w/;
 
-const wordOf = ({ places }: RedisDraft | SentinelDraft, directive: string) =>
+const directiveValue = ({ places }: RedisDraft | SentinelDraft, directive: string) =>
   places.get(directive)?.words[1]?.text.toLowerCase();
 
-/** How redis-cli asks where it ends with 1, or waits for ever; null: they understand each other. */
-function misheardOn(port: number, text: string, draft: RedisDraft | SentinelDraft): string | null {
+/** Describes a TLS mismatch that makes redis-cli exit with 1 or hang. Null if the TLS settings agree. */
+function describeTlsMismatch(port: number, text: string, draft: RedisDraft | SentinelDraft): string | null {
   const { name } = draft.node;
-  const isEncrypted = port === Number(wordOf(draft, 'tls-port'));
+  const isEncrypted = port === Number(directiveValue(draft, 'tls-port'));
   const speaksTls = /\s--tls\b/.test(text);
   if (isEncrypted && !speaksTls) return `without --tls, and ${name} speaks only TLS there`;
   if (!isEncrypted && speaksTls) return `with --tls, and ${name} speaks no TLS there`;
-  const wantsCertificate = isEncrypted && (wordOf(draft, 'tls-auth-clients') ?? 'yes') === 'yes';
+  const wantsCertificate = isEncrypted && (directiveValue(draft, 'tls-auth-clients') ?? 'yes') === 'yes';
   return wantsCertificate && !/\s--cert\b/.test(text)
     ? `without --cert and --key, and ${name} wants a certificate (tls-auth-clients)`
     : null;
 }
 
-/** A port where nobody listens, or not in this way. */
-function wrongPortIn(text: string, draft: RedisDraft | SentinelDraft): string | null {
+/**
+ * Describes a check that uses a port the node does not listen on, or the wrong TLS settings. Null if both are
+ * right.
+ */
+function describePortMismatch(text: string, draft: RedisDraft | SentinelDraft): string | null {
   const { node } = draft;
-  const port = Number(optionIn(text, /-p/) ?? REDIS_PORT);
+  const port = Number(optionValue(text, /-p/) ?? REDIS_PORT);
   if (Number.isNaN(port)) return null;
-  if (!listensOn(node, port) && port !== Number(wordOf(draft, 'tls-port')))
+  if (!listensOn(node, port) && port !== Number(directiveValue(draft, 'tls-port')))
     return `asks port ${port}, and ${node.name} listens on ${node.config.port}`;
-  const misheard = UNKNOWN_OPTIONS.test(text) ? null : misheardOn(port, text, draft);
-  return misheard === null ? null : `asks port ${port} ${misheard}`;
+  const tlsMismatch = UNKNOWN_OPTIONS.test(text) ? null : describeTlsMismatch(port, text, draft);
+  return tlsMismatch === null ? null : `asks port ${port} ${tlsMismatch}`;
 }
 
-type Wrong = Pick<Hit, 'message' | 'severity'>;
+type HealthCheckProblem = Pick<Hit, 'message' | 'severity'>;
 
-function wrongIn(text: string, draft: RedisDraft | SentinelDraft, isGiven: boolean): Wrong | null {
+function diagnoseHealthCheck(
+  text: string,
+  draft: RedisDraft | SentinelDraft,
+  hasAuthVariable: boolean,
+): HealthCheckProblem | null {
   const { node } = draft;
-  // Somebody else is asked, or at an address that holds all of it.
+  // The check targets another host, a URI or a socket; a URI may hold all connection settings.
   if (/\s-(?:h|u|s)\b/.test(text)) return null;
-  const looks = /\||PONG|\s-e\b|\btest\b|\[/.test(text);
-  const wrongPort = wrongPortIn(text, draft);
+  const checksReply = /\||PONG|\s-e\b|\btest\b|\[/.test(text);
+  const wrongPort = describePortMismatch(text, draft);
   if (wrongPort !== null) return { message: `The health check ${wrongPort}: it counts as sick for ever.` };
-  const password = optionIn(text, /-a|--pass/);
-  const isOpen = needsNoAuth(node.config) || isGiven || password?.includes('$') === true;
-  const login = { kind: 'AUTH', user: optionIn(text, /--user/), password: password ?? '' } as const;
-  if (!isOpen && !('limits' in logIn(node.config, login))) {
-    const what = password === null ? 'Without a password' : 'With that password';
-    const then = looks
+  const password = optionValue(text, /-a|--pass/);
+  const skipsLoginCheck = needsNoAuth(node.config) || hasAuthVariable || password?.includes('$') === true;
+  const login = { kind: 'AUTH', user: optionValue(text, /--user/), password: password ?? '' } as const;
+  if (!skipsLoginCheck && !('limits' in logIn(node.config, login))) {
+    const cause = password === null ? 'Without a password' : 'With that password';
+    const effect = checksReply
       ? 'every node counts as sick'
       : 'and redis-cli exits with 0 all the same: every node that answers counts as healthy';
-    return { message: `${what} the health check gets an error, ${then}.` };
+    return { message: `${cause} the health check gets an error, ${effect}.` };
   }
-  if (looks) return null;
+  if (checksReply) return null;
   const message =
     'redis-cli exits with 0 for errors, too: a node that is loading or cannot save counts as healthy.';
   return { message, severity: 'note' };
@@ -90,9 +103,9 @@ export function wrongChecks(
     const service = compose?.origins.get(nameOf(draft))?.place.service;
     const check = service === undefined ? null : redisCliCheckOf(service);
     if (check === null) return [];
-    const isGiven = service!.environment.has('REDISCLI_AUTH') || check.text.includes('REDISCLI_AUTH');
-    const wrong = wrongIn(check.text, draft, isGiven);
-    return wrong === null ? [] : [{ at: check.at, ...wrong }];
+    const hasAuthVariable = service!.environment.has('REDISCLI_AUTH') || check.text.includes('REDISCLI_AUTH');
+    const problem = diagnoseHealthCheck(check.text, draft, hasAuthVariable);
+    return problem === null ? [] : [{ at: check.at, ...problem }];
   });
   return oncePerLine(hits).slice(0, 2);
 }

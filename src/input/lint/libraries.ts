@@ -1,4 +1,7 @@
-/** Client libraries that wait longer for a dead master than Sentinel does, unless they are told otherwise. */
+/**
+ * Finds client libraries that, with their default options, keep waiting for a dead master long after the
+ * failover.
+ */
 import { advisedFor, MENDS, STAYING } from '../../domain/clients/mends.ts';
 import { writtenOptions } from '../../domain/clients/writing.ts';
 import { readText } from '../../util/parsing/source.ts';
@@ -9,46 +12,52 @@ import type { PlayedHit } from './rule.ts';
 import { toldTo } from './services.ts';
 import { type LintContext, nameOf } from './site.ts';
 
-/** The names of options, without the groups that they are in. */
-function namesOf(options: object): readonly string[] {
+/** Returns the option names in a nested options object, without the names of the enclosing groups. */
+function optionNames(options: object): readonly string[] {
   return Object.entries(options).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null
-      ? namesOf(value)
+      ? optionNames(value)
       : name === 'connect'
         ? [String(value)]
         : [name],
   );
 }
 
-/** Whether the code of an application sets any of the options that help. */
-function isTold(folder: string, library: string): boolean {
-  const names = MENDS[library]!.flatMap(namesOf);
+/** Whether an application's code mentions any of the recommended options. */
+function setsRecommendedOption(folder: string, library: string): boolean {
+  const names = MENDS[library]!.flatMap(optionNames);
   return codeIn(folder).some((file) => {
     const opened = readText(file);
     return 'text' in opened && names.some((name) => opened.text.toLowerCase().includes(name.toLowerCase()));
   });
 }
 
-/** Who is given the address of a server follows nobody, whatever it sets. */
-function isPinned(site: LintContext, service: string): boolean {
-  const servers = site.draft.redis.map(nameOf);
-  return toldTo(site).some(
+/**
+ * Whether an application is given a server's address. It then ignores failovers, whatever options it sets.
+ */
+function isPinned(context: LintContext, service: string): boolean {
+  const servers = context.draft.redis.map(nameOf);
+  return toldTo(context).some(
     (each) => each.service.name === service && each.nodes.some((name) => servers.includes(name)),
   );
 }
 
-export function patientClients(site: LintContext): readonly PlayedHit[] {
-  if (site.compose === null) return [];
-  const { project, origins } = site.compose;
+export function patientClients(context: LintContext): readonly PlayedHit[] {
+  if (context.compose === null) return [];
+  const { project, origins } = context.compose;
   return usedLibraries(besideServers(project.services, origins)).flatMap(
     ({ library, service: name }): readonly PlayedHit[] => {
       const service = project.services.find((each) => each.name === name)!;
-      if (!STAYING.includes(library) || isPinned(site, name) || isTold(service.build!.context, library))
+      if (
+        !STAYING.includes(library) ||
+        isPinned(context, name) ||
+        setsRecommendedOption(service.build!.context, library)
+      )
         return [];
       const message = `${name} uses ${library}, which as it comes can wait for minutes for a master whose machine is gone, long after another one has taken over.`;
-      const mend = writtenOptions(library, advisedFor(library)).join(', ');
-      const fault: Fault = { outage: 'as-it-comes', group: site.groups[0], application: name, library };
-      return [{ at: service.build!.at, message, mend, fault }];
+      const fix = writtenOptions(library, advisedFor(library)).join(', ');
+      const fault: Fault = { outage: 'as-it-comes', group: context.groups[0], application: name, library };
+      return [{ at: service.build!.at, message, fix, fault }];
     },
   );
 }

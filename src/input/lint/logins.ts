@@ -1,4 +1,7 @@
-/** Who cannot log in where it has to, or may not do there what it has to. */
+/**
+ * Finds replicas and Sentinels that cannot authenticate where they need to, or whose ACL user lacks
+ * permissions.
+ */
 
 import type { Accounts } from '../../../models/acl/access.ts';
 import {
@@ -20,129 +23,151 @@ import { type Fault, leftTo } from './fault.ts';
 import type { Hit, PlayedHit } from './rule.ts';
 import { type Group, type LintContext, lineOf, nameOf, serversOf, type Watcher } from './site.ts';
 
-/** Empty: not given. */
-interface Login {
+/** Credentials. An empty string means not configured. */
+interface Credentials {
   readonly user: string;
   readonly password: string;
 }
 
-type Entered = { readonly limits: Limits } | null;
+type LoginResult = { readonly limits: Limits } | null;
 
-function enter(server: Accounts, { user, password }: Login): Entered {
+function tryLogin(server: Accounts, { user, password }: Credentials): LoginResult {
   const answer = logIn(server, { kind: 'AUTH', user: user === '' ? null : user, password });
   return 'limits' in answer ? answer : null;
 }
 
-/** As a client that goes on when AUTH fails. */
-function enterSomehow(server: Accounts, login: Login): Entered {
-  const entered = login.password === '' ? null : enter(server, login);
-  return entered ?? (needsNoAuth(server) ? { limits: defaultLimits(server) } : null);
+/** Logs in like a client that carries on as the default user if AUTH fails. */
+function loginOrDefault(server: Accounts, login: Credentials): LoginResult {
+  const session = login.password === '' ? null : tryLogin(server, login);
+  return session ?? (needsNoAuth(server) ? { limits: defaultLimits(server) } : null);
 }
 
-function loginOf({ config }: RedisNode): Login {
+function replicaCredentials({ config }: RedisNode): Credentials {
   return { user: config.masteruser, password: config.masterauth };
 }
 
-/** What a replica sends; without masterauth it sends no AUTH. */
-export function enterAsReplica(replica: RedisNode, master: RedisNode): Entered {
-  const login = loginOf(replica);
-  return login.password === '' ? enterSomehow(master.config, login) : enter(master.config, login);
+/**
+ * Logs in to a master as a replica does; without `masterauth` a replica sends no AUTH. Null if the login
+ * fails.
+ */
+export function enterAsReplica(replica: RedisNode, master: RedisNode): LoginResult {
+  const login = replicaCredentials(replica);
+  return login.password === '' ? loginOrDefault(master.config, login) : tryLogin(master.config, login);
 }
 
-export function enterAsSentinel({ master }: Watcher, server: RedisNode): Entered {
-  return enterSomehow(server.config, { user: master.authUser, password: master.authPass });
+export function enterAsSentinel({ master }: Watcher, server: RedisNode): LoginResult {
+  return loginOrDefault(server.config, { user: master.authUser, password: master.authPass });
 }
 
-/** What the lines are called that say who logs in, and how. */
-interface Lines {
+/** Names of the directives that hold the user and the password. */
+interface CredentialDirectives {
   readonly user: string;
   readonly password: string;
 }
 
-/** Why somebody does not get in: what the login lacks, and what is asked for there. */
-function whyClosed(server: Accounts, where: string, login: Login, lines: Lines): string {
+/** Explains why a login fails: what the credentials lack, and what the server requires. */
+function explainLoginFailure(
+  server: Accounts,
+  serverName: string,
+  login: Credentials,
+  directives: CredentialDirectives,
+): string {
   const name = login.user === '' ? DEFAULT_USER : login.user;
   const user = server.users.find((known) => known.name === name);
   if (login.password === '' && login.user === '') {
-    const asks = user?.isOn === false ? 'lets in only users with a name' : 'requires a password';
-    return `has no ${lines.password}, but ${where} ${asks}`;
+    const requirement = user?.isOn === false ? 'lets in only users with a name' : 'requires a password';
+    return `has no ${directives.password}, but ${serverName} ${requirement}`;
   }
-  if (login.password === '') return `has ${lines.user} ${name} without ${lines.password}`;
-  if (user === undefined && name !== DEFAULT_USER) return `logs in as ${name}, whom ${where} does not know`;
+  if (login.password === '') return `has ${directives.user} ${name} without ${directives.password}`;
+  if (user === undefined && name !== DEFAULT_USER)
+    return `logs in as ${name}, whom ${serverName} does not know`;
   if (user?.isOn === false) {
     return login.user === ''
-      ? `has no ${lines.user}, but ${where} lets in only users with a name`
-      : `logs in as ${name}, who is off at ${where}`;
+      ? `has no ${directives.user}, but ${serverName} lets in only users with a name`
+      : `logs in as ${name}, who is off at ${serverName}`;
   }
   return isUnprotected(server)
-    ? `has a ${lines.password}, but ${where} has no password`
-    : `has another ${lines.password} than ${where} asks for`;
+    ? `has a ${directives.password}, but ${serverName} has no password`
+    : `has another ${directives.password} than ${serverName} asks for`;
 }
 
-const MASTER_LINES: Lines = { user: 'masteruser', password: 'masterauth' };
-const SENTINEL_LINES: Lines = { user: 'auth-user', password: 'auth-pass' };
+const REPLICA_DIRECTIVES: CredentialDirectives = { user: 'masteruser', password: 'masterauth' };
+const SENTINEL_DIRECTIVES: CredentialDirectives = { user: 'auth-user', password: 'auth-pass' };
 
-/** The first of several with the same lack speaks for all. */
-function misfit(
+/** Reports replicas that cannot log in to a server, as one hit at the first replica. */
+function replicaLoginHits(
   [first, ...others]: readonly RedisDraft[],
-  at: RedisDraft,
-  then: string,
+  server: RedisDraft,
+  effect: string,
   fault: Fault,
 ): readonly PlayedHit[] {
   if (first === undefined) return [];
-  const why = whyClosed(at.node.config, nameOf(at), loginOf(first.node), MASTER_LINES);
-  const like = others.length === 0 ? '' : `, like ${list(others.map(nameOf))}`;
+  const why = explainLoginFailure(
+    server.node.config,
+    nameOf(server),
+    replicaCredentials(first.node),
+    REPLICA_DIRECTIVES,
+  );
+  const othersText = others.length === 0 ? '' : `, like ${list(others.map(nameOf))}`;
   return [
     {
       at: lineOf(first, 'masterauth'),
-      message: `${nameOf(first)} ${why}${like}: ${then}.`,
-      mend: `the masterauth, and the masteruser if there is one, that ${nameOf(at)} asks for`,
+      message: `${nameOf(first)} ${why}${othersText}: ${effect}.`,
+      fix: `the masterauth, and the masteruser if there is one, that ${nameOf(server)} asks for`,
       fault,
     },
   ];
 }
 
-/** Replicas that are refused now, or would be by the next master; and Sentinels with a password that fits some. */
+/**
+ * Finds replicas that the current or a future master rejects, and Sentinels whose password some server
+ * rejects.
+ */
 export function misfitsIn(group: Group): readonly PlayedHit[] {
-  const { master, replicas, watchers } = group;
+  const { master, replicas, monitors } = group;
   const servers = serversOf(group);
   const refused = replicas.filter((replica) => enterAsReplica(replica.node, master.node) === null);
-  const now = misfit(refused, master, 'it never gets any data', leftTo(group, refused.map(nameOf)));
+  const currentHits = replicaLoginHits(
+    refused,
+    master,
+    'it never gets any data',
+    leftTo(group, refused.map(nameOf)),
+  );
   const hasPasswords = replicas.some(({ node }) => node.config.masterauth !== '');
-  const later = servers.flatMap((server) => {
-    // A master that alone has no masterauth is a rule of its own.
+  const futureHits = servers.flatMap((server) => {
+    // If only the master lacks `masterauth`, the rule `master-without-masterauth` reports it.
     const isAlone = server === master && master.node.config.masterauth === '' && hasPasswords;
-    if (isAlone || now.length > 0) return [];
+    if (isAlone || currentHits.length > 0) return [];
     const next = replicas.find(
       (other) => other !== server && enterAsReplica(server.node, other.node) === null,
     );
     return next === undefined
       ? []
-      : misfit([server], next, 'it is lost once that one is the master', {
+      : replicaLoginHits([server], next, 'it is lost once that one is the master', {
           outage: 'no-return',
           group,
-          heirs: [nameOf(next)],
+          nextMasterCandidates: [nameOf(next)],
         });
   });
-  const watching = watchers.flatMap((watcher) => {
-    const login = { user: watcher.master.authUser, password: watcher.master.authPass };
-    const closed = servers.find(({ node }) => enterAsSentinel(watcher, node) === null);
-    if (login.password === '' || closed === undefined) return [];
-    const why = whyClosed(closed.node.config, nameOf(closed), login, SENTINEL_LINES);
-    const then = closed === master ? 'to it a healthy master is down' : 'it never promotes that one';
+  const sentinelHits = monitors.flatMap((monitor) => {
+    const login = { user: monitor.master.authUser, password: monitor.master.authPass };
+    const rejecting = servers.find(({ node }) => enterAsSentinel(monitor, node) === null);
+    if (login.password === '' || rejecting === undefined) return [];
+    const why = explainLoginFailure(rejecting.node.config, nameOf(rejecting), login, SENTINEL_DIRECTIVES);
+    const effect = rejecting === master ? 'to it a healthy master is down' : 'it never promotes that one';
     return [
       {
-        at: watcher.at,
-        message: `${nameOf(watcher.sentinel)} ${why}: ${then}.`,
-        fault: leftTo(group, [nameOf(closed)]),
+        at: monitor.at,
+        message: `${nameOf(monitor.sentinel)} ${why}: ${effect}.`,
+        fault: leftTo(group, [nameOf(rejecting)]),
       },
     ];
   });
-  return [...now, ...later.slice(0, 1), ...watching.slice(0, 1)];
+  return [...currentHits, ...futureHits.slice(0, 1), ...sentinelHits.slice(0, 1)];
 }
 
-/** Sentinels log in at each other with sentinel-pass, or else with their own password (S-LINK-12). */
-function peerLogin({ config: { sentinelUser, sentinelPass, requirepass } }: SentinelNode): Login {
+/** Sentinels log in to each other with `sentinel-pass`, or else with their own password (S-LINK-12). */
+function peerCredentials({ config: { sentinelUser, sentinelPass, requirepass } }: SentinelNode): Credentials {
   return sentinelPass === ''
     ? { user: '', password: requirepass }
     : { user: sentinelUser, password: sentinelPass };
@@ -150,18 +175,18 @@ function peerLogin({ config: { sentinelUser, sentinelPass, requirepass } }: Sent
 
 export function misfitsAmong({ draft: { sentinels }, groups: [group] }: LintContext): readonly PlayedHit[] {
   for (const sentinel of sentinels) {
-    const login = peerLogin(sentinel.node);
+    const login = peerCredentials(sentinel.node);
     const peer = sentinels.find(
-      (other) => other !== sentinel && enterSomehow(other.node.config, login) === null,
+      (other) => other !== sentinel && loginOrDefault(other.node.config, login) === null,
     );
     if (peer === undefined) continue;
     const message = `${nameOf(sentinel)} cannot log in at ${nameOf(peer)}: it takes that one for dead, and gets no votes there.`;
-    const mend = 'give all sentinels the same requirepass, or sentinel sentinel-pass';
+    const fix = 'give all sentinels the same requirepass, or sentinel sentinel-pass';
     return [
       {
         at: lineOf(sentinel, 'sentinel-pass', 'requirepass'),
         message,
-        mend,
+        fix,
         fault: { outage: 'no-failover', group },
       },
     ];
@@ -169,108 +194,114 @@ export function misfitsAmong({ draft: { sentinels }, groups: [group] }: LintCont
   return [];
 }
 
-/** What somebody has to do somewhere, the rules that allow it, and what comes of it if he may not. */
-interface Task {
+/**
+ * A command that a replica or Sentinel must run, the ACL rules that allow it, and the consequence if it is
+ * denied.
+ */
+interface RequiredCommand {
   readonly request: Request;
   readonly rule: string;
-  readonly otherwise: string;
+  readonly consequence: string;
 }
 
-const COPYING: readonly Task[] = [
+const REPLICA_COMMANDS: readonly RequiredCommand[] = [
   {
     request: { kind: 'PSYNC', replId: '?', offset: -1, failover: false },
     rule: '+psync',
-    otherwise: 'never have any data',
+    consequence: 'never have any data',
   },
   {
     request: { kind: 'REPLCONF', option: 'ACK', offset: 0 },
     rule: '+replconf',
-    otherwise: 'are let go again and again',
+    consequence: 'are let go again and again',
   },
 ];
 
-const FIND_NOBODY = 'do not find each other there, and replace nobody';
-const PROMOTE_NOBODY = 'never promote anybody';
-/** The gravest first. The last ones are one transaction, of which nothing is done unless all is allowed. */
-const WATCHING: readonly Task[] = [
-  { request: { kind: 'PING' }, rule: '+ping', otherwise: 'see a healthy server as down' },
-  { request: { kind: 'INFO', sections: [] }, rule: '+info', otherwise: 'learn of no replica' },
+const NO_DISCOVERY = 'do not find each other there, and replace nobody';
+const NO_PROMOTION = 'never promote anybody';
+/**
+ * The commands that a Sentinel needs, most important first. Those from MULTI on form one transaction, which
+ * runs only if all are allowed.
+ */
+const SENTINEL_COMMANDS: readonly RequiredCommand[] = [
+  { request: { kind: 'PING' }, rule: '+ping', consequence: 'see a healthy server as down' },
+  { request: { kind: 'INFO', sections: [] }, rule: '+info', consequence: 'learn of no replica' },
   {
     request: { kind: 'SUBSCRIBE', channels: [HELLO_CHANNEL] },
     rule: `+subscribe &${HELLO_CHANNEL}`,
-    otherwise: FIND_NOBODY,
+    consequence: NO_DISCOVERY,
   },
   {
     request: { kind: 'PUBLISH', channel: HELLO_CHANNEL, payload: '' },
     rule: `+publish &${HELLO_CHANNEL}`,
-    otherwise: FIND_NOBODY,
+    consequence: NO_DISCOVERY,
   },
-  { request: { kind: 'MULTI' }, rule: '+multi', otherwise: PROMOTE_NOBODY },
-  { request: { kind: 'EXEC' }, rule: '+exec', otherwise: PROMOTE_NOBODY },
+  { request: { kind: 'MULTI' }, rule: '+multi', consequence: NO_PROMOTION },
+  { request: { kind: 'EXEC' }, rule: '+exec', consequence: NO_PROMOTION },
   {
     request: { kind: 'REPLICAOF', word: 'SLAVEOF', to: null },
     rule: '+slaveof',
-    otherwise: PROMOTE_NOBODY,
+    consequence: NO_PROMOTION,
   },
-  { request: { kind: 'CONFIG REWRITE' }, rule: '+config|rewrite', otherwise: PROMOTE_NOBODY },
+  { request: { kind: 'CONFIG REWRITE' }, rule: '+config|rewrite', consequence: NO_PROMOTION },
   {
     request: { kind: 'CLIENT KILL', type: 'normal', skipMe: true },
     rule: '+client|kill',
-    otherwise: PROMOTE_NOBODY,
+    consequence: NO_PROMOTION,
   },
 ];
 
-function denied(
-  who: string,
-  tasks: readonly Task[],
+function permissionHits(
+  subject: string,
+  commands: readonly RequiredCommand[],
   server: RedisDraft,
   user: string,
-  entered: Entered,
-  otherwise: Position,
+  session: LoginResult,
+  fallbackPosition: Position,
 ): readonly Hit[] {
-  const { limits } = entered ?? { limits: null };
-  const missing = tasks.flatMap(({ request, rule, otherwise: then }) => {
+  const { limits } = session ?? { limits: null };
+  const missing = commands.flatMap(({ request, rule, consequence }) => {
     const refusal = limits === null ? null : refuseByLimits(limits, request);
     if (refusal === null) return [];
-    // Who may use the command lacks the channel alone.
-    const lacks = rule.split(' ').filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
-    return [{ lacks, then }];
+    // If the command itself is allowed, only the channel permission is missing.
+    const missingRules = rule.split(' ').filter((each) => refusal !== CHANNEL_DENIED || each.startsWith('&'));
+    return [{ missingRules, consequence }];
   });
   if (missing.length === 0) return [];
   const name = user === '' ? DEFAULT_USER : user;
-  const rules = [...new Set(missing.flatMap(({ lacks }) => lacks))].join(' ');
+  const rules = [...new Set(missing.flatMap(({ missingRules }) => missingRules))].join(' ');
   return [
     {
-      at: server.places.get(`user ${name}`)?.at ?? otherwise,
-      message: `${who} log in at ${nameOf(server)} as ${name}, who may not do all that they need: they ${missing[0]!.then}.`,
-      mend: `add to the rules of ${name}: ${rules}`,
+      at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
+      message: `${subject} log in at ${nameOf(server)} as ${name}, who may not do all that they need: they ${missing[0]!.consequence}.`,
+      fix: `add to the rules of ${name}: ${rules}`,
     },
   ];
 }
 
-/** Users that may not do what replicas and Sentinels do through them. */
+/** Finds ACL users that lack permissions which replicas or Sentinels need. */
 export function deniedIn(group: Group): readonly Hit[] {
   const servers = serversOf(group);
-  const copying = group.replicas.flatMap((replica) => {
+  const currentHits = group.replicas.flatMap((replica) => {
     const { replicaof, masteruser } = replica.node.config;
     const master = servers.find((server) => server === group.master)!;
     if (replicaof === null) return [];
-    return denied(
+    return permissionHits(
       'Replicas',
-      COPYING,
+      REPLICA_COMMANDS,
       master,
       masteruser,
       enterAsReplica(replica.node, master.node),
       replica.node.at,
     );
   });
-  const later = group.replicas.flatMap((next) =>
+  const futureHits = group.replicas.flatMap((next) =>
     servers
       .filter((server) => server !== next)
       .flatMap((server) =>
-        denied(
+        permissionHits(
           'Once it is the master, replicas',
-          COPYING,
+          REPLICA_COMMANDS,
           next,
           server.node.config.masteruser,
           enterAsReplica(server.node, next.node),
@@ -279,33 +310,36 @@ export function deniedIn(group: Group): readonly Hit[] {
       )
       .map((hit): Hit => ({ ...hit, severity: 'warning' })),
   );
-  const watching = group.watchers.flatMap((watcher) =>
+  const sentinelHits = group.monitors.flatMap((monitor) =>
     servers.flatMap((server) =>
-      denied(
+      permissionHits(
         'Sentinels',
-        WATCHING,
+        SENTINEL_COMMANDS,
         server,
-        watcher.master.authUser,
-        enterAsSentinel(watcher, server.node),
-        watcher.at,
+        monitor.master.authUser,
+        enterAsSentinel(monitor, server.node),
+        monitor.at,
       ),
     ),
   );
-  const copies = copying.length > 0 ? copying : later;
-  return [...copies.slice(0, 1), ...watching.slice(0, 1)];
+  const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
+  return [...replicaHits.slice(0, 1), ...sentinelHits.slice(0, 1)];
 }
 
-/** Whether the Sentinels may do everything, though the servers have users with rules of their own. */
-export function unlimitedWatcher({ master, watchers }: Group): Watcher | undefined {
+/**
+ * Returns a Sentinel that logs in with unrestricted rights although the master has named ACL users, if there
+ * is one.
+ */
+export function unlimitedWatcher({ master, monitors }: Group): Watcher | undefined {
   const hasUsers = master.node.config.users.some(({ name }) => name !== DEFAULT_USER);
   return hasUsers
-    ? watchers.find((watcher) => enterAsSentinel(watcher, master.node)?.limits === null)
+    ? monitors.find((monitor) => enterAsSentinel(monitor, master.node)?.limits === null)
     : undefined;
 }
 
-/** The exact rules that a Sentinel needs. */
+/** The exact ACL rules that a Sentinel needs. */
 export const SENTINEL_RULES = [
-  ...new Set(WATCHING.flatMap(({ rule }) => rule.split(' '))),
+  ...new Set(SENTINEL_COMMANDS.flatMap(({ rule }) => rule.split(' '))),
   '+role',
   '+client|setname',
   '+script|kill',

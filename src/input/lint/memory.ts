@@ -1,61 +1,69 @@
-/** Where memory ends in another way than planned. */
+/** Finds memory settings that cause unintended evictions, OOM kills or refused writes. */
 import { memoryLimit } from '../compose/reading/memoryLimit.ts';
 import type { PlayedHit } from './rule.ts';
 import { type Group, type LintContext, lineOf, nameOf, serversOf } from './site.ts';
 
-/** What a cache or a store of sessions is called: there a key that is gone is no loss. */
-const MAY_BE_LOST = /cache|session/i;
-/** A fork, and what replicas have still to get, need room beside the data. */
-const MOST_OF_LIMIT = 0.85;
+/** Names that suggest a cache or session store, where evicting keys is fine. */
+const CACHE_NAME = /cache|session/i;
+/**
+ * Highest safe ratio of maxmemory to the container's limit. Forks and replica output buffers need the rest.
+ */
+const MAX_MEMORY_RATIO = 0.85;
 
-function megabytes(bytes: number): string {
+function formatMegabytes(bytes: number): string {
   return `${Math.round(bytes / 1_048_576)} MB`;
 }
 
-/** Keys that are saved are meant to stay. */
-export function evicted({ master, watchers }: Group): readonly PlayedHit[] {
+/**
+ * Finds an `allkeys-*` eviction policy on a master with AOF, whose keys are presumably meant to be durable.
+ */
+export function evicted({ master, monitors }: Group): readonly PlayedHit[] {
   const { maxmemoryPolicy, maxmemoryBytes, appendonly } = master.node.config;
-  const names = [nameOf(master), ...watchers.map((watcher) => watcher.master.name)];
-  const isMeant = appendonly && !names.some((name) => MAY_BE_LOST.test(name));
-  if (!maxmemoryPolicy.startsWith('allkeys') || maxmemoryBytes === 0 || !isMeant) return [];
-  const message = `With ${megabytes(maxmemoryBytes)} full, ${nameOf(master)} deletes keys that nobody has read for long, whatever they are: right for a cache, not for queues and orders.`;
+  const names = [nameOf(master), ...monitors.map((monitor) => monitor.master.name)];
+  const isDurable = appendonly && !names.some((name) => CACHE_NAME.test(name));
+  if (!maxmemoryPolicy.startsWith('allkeys') || maxmemoryBytes === 0 || !isDurable) return [];
+  const message = `With ${formatMegabytes(maxmemoryBytes)} full, ${nameOf(master)} deletes keys that nobody has read for long, whatever they are: right for a cache, not for queues and orders.`;
   return [
-    { at: lineOf(master, 'maxmemory-policy'), message, mend: 'maxmemory-policy noeviction', fault: null },
+    { at: lineOf(master, 'maxmemory-policy'), message, fix: 'maxmemory-policy noeviction', fault: null },
   ];
 }
 
-/** The kernel ends a process that takes more than its container may have. */
+/**
+ * Finds servers that the kernel would kill because maxmemory is unset or too close to the container's memory
+ * limit.
+ */
 export function killed({ compose }: LintContext, group: Group): readonly PlayedHit[] {
-  const tight = serversOf(group).flatMap((server) => {
+  const atRisk = serversOf(group).flatMap((server) => {
     const service = compose?.origins.get(nameOf(server))?.place.service;
     const limit = service === undefined ? null : memoryLimit(service);
     const { maxmemoryBytes } = server.node.config;
-    const isSafe = limit === null || (maxmemoryBytes > 0 && maxmemoryBytes <= MOST_OF_LIMIT * limit.bytes);
+    const isSafe = limit === null || (maxmemoryBytes > 0 && maxmemoryBytes <= MAX_MEMORY_RATIO * limit.bytes);
     return isSafe ? [] : [{ name: nameOf(server), limit, maxmemoryBytes }];
   });
-  const [first] = tight;
+  const [first] = atRisk;
   if (first === undefined) return [];
   const { limit, maxmemoryBytes } = first;
-  // All have the same data.
-  const nodes = tight.filter((each) => each.limit.bytes <= limit.bytes).map(({ name }) => name);
-  const own = maxmemoryBytes === 0 ? 'no maxmemory' : `maxmemory ${megabytes(maxmemoryBytes)}`;
-  const message = `${megabytes(limit.bytes)} for the container and ${own}: the kernel kills Redis, and the others at the same size.`;
+  // All servers hold the same data, so those with the same or a lower limit are killed too.
+  const nodes = atRisk.filter((each) => each.limit.bytes <= limit.bytes).map(({ name }) => name);
+  const maxmemoryText =
+    maxmemoryBytes === 0 ? 'no maxmemory' : `maxmemory ${formatMegabytes(maxmemoryBytes)}`;
+  const message = `${formatMegabytes(limit.bytes)} for the container and ${maxmemoryText}: the kernel kills Redis, and the others at the same size.`;
   return [
     {
       at: limit.at,
       message,
-      mend: `maxmemory ${Math.round((limit.bytes * 0.6) / 1_048_576)}mb`,
+      fix: `maxmemory ${Math.round((limit.bytes * 0.6) / 1_048_576)}mb`,
       fault: { outage: 'death', group, nodes },
     },
   ];
 }
 
 export function smaller({ master, replicas }: Group): readonly PlayedHit[] {
-  const { maxmemoryBytes: most } = master.node.config;
+  const { maxmemoryBytes: masterBytes } = master.node.config;
   const small = replicas.find(
-    ({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < most,
+    ({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < masterBytes,
   );
   if (small === undefined) return [];
   const message = `${nameOf(small)} has less memory than ${nameOf(master)}: once it is the master, it refuses writes or deletes keys.`;
-  return [{ at: lineOf(small, 'maxmemory'), message, mend: 'the same maxmemory on all nodes', fault: null }];
+  return [{ at: lineOf(small, 'maxmemory'), message, fix: 'the same maxmemory on all nodes', fault: null }];
 }

@@ -1,4 +1,4 @@
-/** Whom files and folders of a container belong to: whether the user of a server may write there. */
+/** Determines whether a server's user may write to a file or folder of its container. */
 import { posix } from 'node:path';
 import { isFrom } from '../../domain/deployment/versions.ts';
 import { startOf } from '../../util/parsing/problems.ts';
@@ -12,10 +12,10 @@ function isInside(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`);
 }
 
-/** `chmod -R 777`, `chmod a+w` */
-const OPENS = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
+/** Matches a chmod that grants write access to all users, such as `chmod -R 777` or `chmod a+w`. */
+const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
 
-/** Whether anything that makes the image or starts the container gives files to another user, or to all. */
+/** Whether the image build or the container's start changes file owners or makes files writable by all. */
 function changesOwners({ image, place, server }: Origin): boolean {
   const { build } = place.service;
   const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
@@ -26,42 +26,49 @@ function changesOwners({ image, place, server }: Origin): boolean {
   if (image.steps.some((step) => step.do === 'copy' && step.owner !== undefined)) return true;
   const scripts = image.steps.map((step) => (step.do === 'run' ? step.script : ''));
   const all = [...texts, ...scripts, ...ownWords(place.service)];
-  return all.some((text) => /\bchown\b/.test(text) || OPENS.test(text));
+  return all.some((text) => /\bchown\b/.test(text) || CHMOD_WORLD_WRITABLE.test(text));
 }
 
 /**
- * The official entry point gives what is below the working folder to the user `redis`, as whom it starts the server, and from 8.0.2 on
- * the file of a Sentinel, if it is alone in its folder. All else belongs to root, or to whoever made it on the machine.
+ * Whether the server's user may write to a path. The official entrypoint runs the server as `redis` and gives
+ * that user everything under the working folder; from 8.0.2 on also a Sentinel's config file, if it is alone
+ * in its folder. Everything else belongs to root, or to the host user who created it.
  */
 export function isOwned(origin: Origin, path: string, mount: Mount | undefined): boolean {
   const { server, image } = origin;
   if (server.isRoot || server.owned === undefined) return true;
   if (isInside(path, server.owned)) return true;
   const isSentinel = readServerCall(server.words, startOf('')).kind === 'sentinel';
-  const isGiven = isSentinel && isFrom(image.server ?? undefined, '8.0.2');
-  if (isGiven && namesIn(server.files, posix.dirname(path)).length === 1) return true;
+  const chownsConfig = isSentinel && isFrom(image.server ?? undefined, '8.0.2');
+  if (chownsConfig && namesIn(server.files, posix.dirname(path)).length === 1) return true;
   const host = mount === undefined ? null : hostPath(mount, path);
   return (host !== null && isWritableByAll(host)) || changesOwners(origin);
 }
 
-/** A folder of this machine in which a server may not write, as it stands in the container. */
+/** A mounted folder that a server may not write to. */
 export interface Closed {
   readonly mount: Mount;
-  /** Docker makes it when it starts the container, as root's. */
+  /**
+   * Whether the host folder is missing, so that Docker creates it, owned by root, when it starts the
+   * container.
+   */
   readonly isMissing: boolean;
 }
 
-/** Null: it may write there, or nobody knows. Only root may write in what Docker makes; the entry point gives away what it gives at each start. */
+/**
+ * Checks whether a server may write to a folder. Null if it may, or if this is unknown. Folders that Docker
+ * creates are writable only by root, unless the entrypoint changes their owner, which it does on every start.
+ */
 export function closedFolder(origin: Origin, folder: string): Closed | null {
   const { server, image } = origin;
   const mount = mountOf(server.files, folder);
-  // A new volume belongs to whom the folder of the image belongs, and that one is the user's.
+  // A new volume inherits the owner of the image's folder, and /data belongs to the server's user.
   if (mount?.isRoots && mount.target === '/data' && image.flavour === 'official') return null;
   if (mount === undefined || (mount.source === null && !mount.isRoots) || mount.readOnly) return null;
   const isMissing = mount.source !== null && pathKind(mount.source) === 'missing';
-  const isOpen =
+  const isWritable =
     isMissing && server.owned === undefined
       ? server.isRoot || changesOwners(origin)
       : isOwned(origin, folder, mount);
-  return isOpen ? null : { mount, isMissing };
+  return isWritable ? null : { mount, isMissing };
 }

@@ -1,4 +1,4 @@
-/** Replicas that Sentinels do not reach, or mistake for somebody else. */
+/** Finds nodes that Sentinels cannot reach, or that they mistake for another node. */
 import { isProtected, listensLocally } from '../../../models/acl/door.ts';
 import { canMeet } from '../../../models/network/membership.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
@@ -29,100 +29,107 @@ import {
   type Watch,
 } from './site.ts';
 
-interface Reason {
+interface AccessRestriction {
   readonly text: string;
   readonly directive: string;
-  readonly mend: string;
-  readonly holds: (config: RedisConfig | SentinelConfig) => boolean;
+  readonly fix: string;
+  readonly applies: (config: RedisConfig | SentinelConfig) => boolean;
 }
 
-const REASONS: readonly Reason[] = [
+const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
   {
     text: 'to 127.0.0.1 only',
     directive: 'bind',
-    mend: 'bind 0.0.0.0',
-    holds: listensLocally,
+    fix: 'bind 0.0.0.0',
+    applies: listensLocally,
   },
   {
     text: 'to nobody from elsewhere, being in protected mode without a password',
     directive: 'protected-mode',
-    mend: 'protected-mode no, or requirepass and masterauth',
-    holds: (config) => isProtected(config, config),
+    fix: 'protected-mode no, or requirepass and masterauth',
+    applies: (config) => isProtected(config, config),
   },
 ];
 
-/** Servers that let nobody in from other machines, while somebody who needs them is there. */
-export function closedIn(site: LintContext, group: Group): readonly PlayedHit[] {
-  const { draft } = site;
-  const all = [...serversOf(group), ...group.watchers.map(({ sentinel }) => sentinel)].map(nameOf);
-  return REASONS.flatMap(({ text, directive, mend, holds }) => {
-    const closed = serversOf(group).filter(
+/** Finds servers that reject connections from other machines although a replica or Sentinel runs on one. */
+export function closedIn(context: LintContext, group: Group): readonly PlayedHit[] {
+  const { draft } = context;
+  const all = [...serversOf(group), ...group.monitors.map(({ sentinel }) => sentinel)].map(nameOf);
+  return ACCESS_RESTRICTIONS.flatMap(({ text, directive, fix, applies }) => {
+    const restricted = serversOf(group).filter(
       (server) =>
-        !isCutShort(site, server) &&
-        holds(server.node.config) &&
+        !isCutShort(context, server) &&
+        applies(server.node.config) &&
         all.some((name) => !nodesBeside(nameOf(server), draft.wiring).includes(name)),
     );
-    if (closed.length === 0) return [];
-    const message = `${list(closed.map(nameOf))} ${closed.length === 1 ? 'answers' : 'answer'} ${text}: no replica or Sentinel reaches ${closed.length === 1 ? 'it' : 'them'}.`;
-    return [{ at: lineOf(closed[0]!, directive), message, mend, fault: leftTo(group, closed.map(nameOf)) }];
+    if (restricted.length === 0) return [];
+    const message = `${list(restricted.map(nameOf))} ${restricted.length === 1 ? 'answers' : 'answer'} ${text}: no replica or Sentinel reaches ${restricted.length === 1 ? 'it' : 'them'}.`;
+    return [
+      { at: lineOf(restricted[0]!, directive), message, fix, fault: leftTo(group, restricted.map(nameOf)) },
+    ];
   });
 }
 
-/** Sentinels that let nobody in from other machines, while somebody who needs them is there. */
-export function closedSentinels(site: LintContext, { name, watchers }: Watch): readonly PlayedHit[] {
-  const { sentinels, redis, wiring } = site.draft;
-  const [{ master }] = watchers;
-  const nodes = watchers.map(({ sentinel }) => sentinel.node);
+/** Finds Sentinels that reject connections from other machines although another node runs on one. */
+export function closedSentinels(context: LintContext, { name, monitors }: Watch): readonly PlayedHit[] {
+  const { sentinels, redis, wiring } = context.draft;
+  const [{ master }] = monitors;
+  const nodes = monitors.map(({ sentinel }) => sentinel.node);
   const needed = Math.max(master.quorum, majority(nodes.length));
-  const isHopeless = needed <= nodes.length && mostInAgreement(nodes, wiring) < needed;
-  const group = groupOf(site, watchers[0]);
-  return REASONS.flatMap(({ text, directive, holds }) => {
-    const closed = watchers.filter(({ sentinel: { node } }) => {
-      const beside = nodesBeside(node.name, wiring);
-      return holds(node.config) && [...sentinels, ...redis].some((other) => !beside.includes(nameOf(other)));
+  const isQuorumImpossible = needed <= nodes.length && mostInAgreement(nodes, wiring) < needed;
+  const group = groupOf(context, monitors[0]);
+  return ACCESS_RESTRICTIONS.flatMap(({ text, directive, applies }) => {
+    const restricted = monitors.filter(({ sentinel: { node } }) => {
+      const colocated = nodesBeside(node.name, wiring);
+      return (
+        applies(node.config) && [...sentinels, ...redis].some((other) => !colocated.includes(nameOf(other)))
+      );
     });
-    const [first] = closed;
+    const [first] = restricted;
     if (first === undefined) return [];
-    const names = closed.map(({ sentinel }) => nameOf(sentinel));
-    const whom = names.length === 1 ? 'it' : 'them';
-    const others = nodes.length === 1 ? '' : `the other Sentinels take ${whom} for dead, and `;
-    const then = isHopeless
+    const names = restricted.map(({ sentinel }) => nameOf(sentinel));
+    const pronoun = names.length === 1 ? 'it' : 'them';
+    const others = nodes.length === 1 ? '' : `the other Sentinels take ${pronoun} for dead, and `;
+    const effect = isQuorumImpossible
       ? `the Sentinels of ${name} cannot agree, and nobody takes over`
-      : `${others}no application elsewhere can ask ${whom} for the master`;
+      : `${others}no application elsewhere can ask ${pronoun} for the master`;
     return [
       {
         at: lineOf(first.sentinel, directive),
-        severity: isHopeless ? 'error' : 'warning',
-        message: `${list(names)} ${names.length === 1 ? 'answers' : 'answer'} ${text}: ${then}.`,
-        fault: isHopeless ? { outage: 'no-failover', group } : agreedBy(group, names),
+        severity: isQuorumImpossible ? 'error' : 'warning',
+        message: `${list(names)} ${names.length === 1 ? 'answers' : 'answer'} ${text}: ${effect}.`,
+        fault: isQuorumImpossible ? { outage: 'no-failover', group } : agreedBy(group, names),
       },
     ];
   });
 }
 
-function answersThere({ draft }: LintContext, node: RedisNode): boolean {
+function answersAtAnnouncedAddress({ draft }: LintContext, node: RedisNode): boolean {
   const nodes = [...draft.redis, ...draft.sentinels].map((each) => each.node);
   return answersWhereItSays(node, draft.sentinels[0]?.node.name, nodes, draft);
 }
 
-/** What a replica announces is where Sentinels and clients look for it. */
-export function astrayIn(site: LintContext, group: Group): readonly PlayedHit[] {
+/**
+ * Finds servers that announce an address they do not answer at. Sentinels and clients look for a replica at
+ * its announced address.
+ */
+export function astrayIn(context: LintContext, group: Group): readonly PlayedHit[] {
   return serversOf(group).flatMap((server) => {
     const { config, name } = server.node;
-    if (answersThere(site, server.node)) return [];
-    const { replicaAnnounceIp: host, replicaAnnouncePort, port: own } = config;
-    const port = replicaAnnouncePort || own;
-    const isPortAlone = answersThere(site, {
+    if (answersAtAnnouncedAddress(context, server.node)) return [];
+    const { replicaAnnounceIp: host, replicaAnnouncePort, port: listenPort } = config;
+    const port = replicaAnnouncePort || listenPort;
+    const isOnlyPortWrong = answersAtAnnouncedAddress(context, {
       ...server.node,
-      config: { ...config, replicaAnnouncePort: own },
+      config: { ...config, replicaAnnouncePort: listenPort },
     });
-    const where = isPortAlone ? `port ${port}` : `${host}:${port}`;
+    const address = isOnlyPortWrong ? `port ${port}` : `${host}:${port}`;
     return [
       {
-        at: lineOf(server, isPortAlone ? 'replica-announce-port' : 'replica-announce-ip'),
-        message: `As a replica ${name} announces ${where}, where it does not answer: no Sentinel promotes it.`,
-        mend: isPortAlone
-          ? onNode(`replica-announce-port ${own}`, server, site)
+        at: lineOf(server, isOnlyPortWrong ? 'replica-announce-port' : 'replica-announce-ip'),
+        message: `As a replica ${name} announces ${address}, where it does not answer: no Sentinel promotes it.`,
+        fix: isOnlyPortWrong
+          ? onNode(`replica-announce-port ${listenPort}`, server, context)
           : `announce an address and a port that lead to ${name}`,
         fault: leftTo(group, [name]),
       },
@@ -130,110 +137,129 @@ export function astrayIn(site: LintContext, group: Group): readonly PlayedHit[] 
   });
 }
 
-/** Sentinels ask the master for its replicas, and learn nothing of theirs. */
+/** Finds chained replicas. Sentinels discover only the master's direct replicas. */
 export function behindReplicas({ draft }: LintContext, group: Group): readonly PlayedHit[] {
   const { master, replicas } = group;
   return replicas.flatMap((replica) => {
     const { replicaof } = replica.node.config;
-    const above = replicaof === null ? master : redisAt(draft, replicaof, replica.node.name);
-    if (above === master || above === undefined) return [];
-    const message = `${nameOf(replica)} follows ${nameOf(above)}, which is a replica itself: Sentinels do not know of it, and never promote it.`;
+    const upstream = replicaof === null ? master : redisAt(draft, replicaof, replica.node.name);
+    if (upstream === master || upstream === undefined) return [];
+    const message = `${nameOf(replica)} follows ${nameOf(upstream)}, which is a replica itself: Sentinels do not know of it, and never promote it.`;
     return [
       {
         at: lineOf(replica, 'replicaof'),
         message,
-        mend: `let it follow ${nameOf(master)}`,
+        fix: `let it follow ${nameOf(master)}`,
         fault: leftTo(group, [nameOf(replica)]),
       },
     ];
   });
 }
 
-/** Who answers where a replica is seen that comes by way of the host: whoever publishes its port there. */
-function seenAs({ wiring }: DeploymentDraft, { node }: RedisDraft): string | undefined {
+/**
+ * Returns the node that answers at the apparent address of a replica that connects through the host: the node
+ * that publishes the replica's port there.
+ */
+function nodeAtGatewayPort({ wiring }: DeploymentDraft, { node }: RedisDraft): string | undefined {
   return wiring.published.get(`${wiring.gateway}:${node.config.port}`);
 }
 
-/** Whether this leads to the master by a port that the host publishes. */
-function leadsByHost({ wiring }: DeploymentDraft, way: Place | null, master: RedisDraft): boolean {
-  return way !== null && wiring.published.get(`${way.host}:${way.port}`) === nameOf(master);
+/** Whether an address reaches the master through a port published on the host. */
+function reachesMasterViaHost(
+  { wiring }: DeploymentDraft,
+  address: Place | null,
+  master: RedisDraft,
+): boolean {
+  return address !== null && wiring.published.get(`${address.host}:${address.port}`) === nameOf(master);
 }
 
-/** A replica that the Sentinels hear of from its master, and have no way to. */
-export function apartFrom(site: LintContext, group: Group): readonly PlayedHit[] {
-  const { draft } = site;
+/** Finds replicas that the Sentinels discover through the master but share no network with. */
+export function apartFrom(context: LintContext, group: Group): readonly PlayedHit[] {
+  const { draft } = context;
   const { wiring } = draft;
-  const { master, replicas, watchers } = group;
+  const { master, replicas, monitors } = group;
   const isFoundByHost = (replica: RedisDraft) =>
     replica.node.config.replicaAnnounceIp === ''
-      ? leadsByHost(draft, replica.node.config.replicaof, master) &&
-        seenAs(draft, replica) === nameOf(replica)
-      : answersThere(site, replica.node);
-  const on = (name: string) => networksOf(machineOf(name, wiring), wiring);
-  const lost = replicas.filter(
+      ? reachesMasterViaHost(draft, replica.node.config.replicaof, master) &&
+        nodeAtGatewayPort(draft, replica) === nameOf(replica)
+      : answersAtAnnouncedAddress(context, replica.node);
+  const networksOfNode = (name: string) => networksOf(machineOf(name, wiring), wiring);
+  const unreachable = replicas.filter(
     (replica) =>
-      watchers.length > 0 &&
+      monitors.length > 0 &&
       !isFoundByHost(replica) &&
-      !watchers.some(({ sentinel }) => canMeet(on(nameOf(sentinel)), on(nameOf(replica)))),
+      !monitors.some(({ sentinel }) =>
+        canMeet(networksOfNode(nameOf(sentinel)), networksOfNode(nameOf(replica))),
+      ),
   );
-  if (lost.length === 0) return [];
-  const message = `${list(lost.map(nameOf))} ${lost.length === 1 ? 'has' : 'have'} no network in common with the Sentinels, who cannot promote ${lost.length === 1 ? 'it' : 'them'}.`;
+  if (unreachable.length === 0) return [];
+  const message = `${list(unreachable.map(nameOf))} ${unreachable.length === 1 ? 'has' : 'have'} no network in common with the Sentinels, who cannot promote ${unreachable.length === 1 ? 'it' : 'them'}.`;
   return [
     {
-      at: lost[0]!.node.at,
+      at: unreachable[0]!.node.at,
       message,
-      mend: 'put all nodes and Sentinels on one network',
-      fault: leftTo(group, lost.map(nameOf)),
+      fix: 'put all nodes and Sentinels on one network',
+      fault: leftTo(group, unreachable.map(nameOf)),
     },
   ];
 }
 
-/** A replica in the file of a Sentinel that is the master by another address: it is told to follow itself (S-ROLE-5). */
+/**
+ * Finds a `known-replica` line that is the master under another address. The Sentinel then tells the master
+ * to replicate from itself (S-ROLE-5).
+ */
 export function itsOwnReplica({ draft }: LintContext, group: Group): readonly PlayedHit[] {
   const master = nameOf(group.master);
-  return group.watchers.flatMap(({ sentinel, master: watched, at }) => {
-    const { name, knownReplicas } = watched;
-    const isMaster = (place: Place) => nodeOfHost(draft, place, nameOf(sentinel)) === master;
-    const known = isMaster(watched) ? knownReplicas.find(isMaster) : undefined;
+  return group.monitors.flatMap(({ sentinel, master: monitoredMaster, at }) => {
+    const { name, knownReplicas } = monitoredMaster;
+    const isMaster = (address: Place) => nodeOfHost(draft, address, nameOf(sentinel)) === master;
+    const known = isMaster(monitoredMaster) ? knownReplicas.find(isMaster) : undefined;
     if (known === undefined) return [];
-    const where = `${known.host} ${known.port}`;
-    const message = `${nameOf(sentinel)} takes ${master} at ${where} for a replica, and makes it follow itself: nobody can write.`;
-    return [{ at, message, mend: `remove the line: sentinel known-replica ${name} ${where}`, fault: null }];
+    const address = `${known.host} ${known.port}`;
+    const message = `${nameOf(sentinel)} takes ${master} at ${address} for a replica, and makes it follow itself: nobody can write.`;
+    return [{ at, message, fix: `remove the line: sentinel known-replica ${name} ${address}`, fault: null }];
   });
 }
 
-function answerOf(lost: readonly RedisDraft[], { draft }: LintContext, master: RedisDraft): string {
-  const found = lost.flatMap((replica) => seenAs(draft, replica) ?? []);
-  if (found.includes(nameOf(master))) return 'where the master seems to be its own replica';
-  return found.length === 0 ? 'where nobody answers' : `where ${found[0]} answers`;
+function describeGatewayAnswer(
+  unreachable: readonly RedisDraft[],
+  { draft }: LintContext,
+  master: RedisDraft,
+): string {
+  const responders = unreachable.flatMap((replica) => nodeAtGatewayPort(draft, replica) ?? []);
+  if (responders.includes(nameOf(master))) return 'where the master seems to be its own replica';
+  return responders.length === 0 ? 'where nobody answers' : `where ${responders[0]} answers`;
 }
 
-/** Who comes by way of a published port is seen at the address of the network, unless it says where it is. */
-export function behindHost(site: LintContext, group: Group): readonly PlayedHit[] {
-  const { draft } = site;
-  const { master, replicas, watchers } = group;
-  const isBehind = (way: Place | null) => leadsByHost(draft, way, master);
-  const isTold = watchers.some((watcher) => isBehind(watcher.master));
-  const lost = replicas.filter(
+/**
+ * Finds replicas that connect to the master through a published port. Unless they announce an address, they
+ * appear at the network's gateway address.
+ */
+export function behindHost(context: LintContext, group: Group): readonly PlayedHit[] {
+  const { draft } = context;
+  const { master, replicas, monitors } = group;
+  const isViaHost = (address: Place | null) => reachesMasterViaHost(draft, address, master);
+  const isMonitoredViaHost = monitors.some((monitor) => isViaHost(monitor.master));
+  const unreachable = replicas.filter(
     (replica) =>
       replica.node.config.replicaAnnounceIp === '' &&
-      seenAs(draft, replica) !== nameOf(replica) &&
+      nodeAtGatewayPort(draft, replica) !== nameOf(replica) &&
       !nodesBeside(nameOf(master), draft.wiring).includes(nameOf(replica)) &&
-      (isTold || isBehind(replica.node.config.replicaof)),
+      (isMonitoredViaHost || isViaHost(replica.node.config.replicaof)),
   );
-  if (lost.length === 0) return [];
-  const isSoAtFirst = lost.some((replica) => isBehind(replica.node.config.replicaof));
-  const verb = lost.length === 1 ? 'follows' : 'follow';
-  const how = isSoAtFirst
+  if (unreachable.length === 0) return [];
+  const isViaHostFromStart = unreachable.some((replica) => isViaHost(replica.node.config.replicaof));
+  const verb = unreachable.length === 1 ? 'follows' : 'follow';
+  const routeText = isViaHostFromStart
     ? `${verb} the master by way of the host`
-    : `${verb} the master by way of the host as soon as the Sentinels, who know it there, have corrected ${lost.length === 1 ? 'it' : 'them'} (after failover-timeout)`;
-  const message = `${list(lost.map(nameOf))} ${how}, so the Sentinels see ${lost.length === 1 ? 'it' : 'them'} at the address of the network, ${answerOf(lost, site, master)}.`;
+    : `${verb} the master by way of the host as soon as the Sentinels, who know it there, have corrected ${unreachable.length === 1 ? 'it' : 'them'} (after failover-timeout)`;
+  const message = `${list(unreachable.map(nameOf))} ${routeText}, so the Sentinels see ${unreachable.length === 1 ? 'it' : 'them'} at the address of the network, ${describeGatewayAnswer(unreachable, context, master)}.`;
   return [
     {
-      at: lineOf(lost[0]!, 'replicaof'),
+      at: lineOf(unreachable[0]!, 'replicaof'),
       message,
-      mend: 'replica-announce-ip and replica-announce-port on each node',
-      fault: leftTo(group, lost.map(nameOf)),
+      fix: 'replica-announce-ip and replica-announce-port on each node',
+      fault: leftTo(group, unreachable.map(nameOf)),
     },
   ];
 }

@@ -1,4 +1,7 @@
-/** What the readers of files have said already, and what stands in those files. */
+/**
+ * Helpers for lint rules: convert load diagnostics to hits, deduplicate hits, and locate text in the
+ * deployment's files.
+ */
 import { dirname, relative } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
@@ -6,38 +9,41 @@ import type { Fault } from './fault.ts';
 import type { Hit, PlayedHit } from './rule.ts';
 import type { LintContext } from './site.ts';
 
-/** Names keep their letters. */
-const BEGINS_WITH_NO_NAME = /^(?:the|this|there|no|nothing|as|a) /;
+/** Only messages that start with one of these words are capitalized; names keep their case. */
+const STARTS_WITH_COMMON_WORD = /^(?:the|this|there|no|nothing|as|a) /;
 
-function sentence(text: string): string {
-  const begun = BEGINS_WITH_NO_NAME.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text;
-  return begun.endsWith('.') ? begun : `${begun}.`;
+function toSentence(text: string): string {
+  const capitalized = STARTS_WITH_COMMON_WORD.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text;
+  return capitalized.endsWith('.') ? capitalized : `${capitalized}.`;
 }
 
-/** Cases of a rule that were met while reading; an error that is no rule's own is one of `does-not-start`. */
+/**
+ * Returns the diagnostics from loading that belong to a rule, as hits. Errors without a rule id belong to
+ * `does-not-start`.
+ */
 export function saidOf({ problems }: LintContext, rule: string): readonly Hit[] {
   return problems
     .filter((problem) => (problem.rule ?? (problem.severity === 'error' ? 'does-not-start' : '')) === rule)
     .map(({ at, message, hint, severity }) => ({
       at,
       severity,
-      message: sentence(message),
-      ...(hint === '' ? {} : { mend: hint }),
+      message: toSentence(message),
+      ...(hint === '' ? {} : { fix: hint }),
     }));
 }
 
-/** All of them are about this outage. */
+/** Attaches the same fault to every hit. */
 export function about(hits: readonly Hit[], fault: Fault | null): readonly PlayedHit[] {
   return hits.map((hit) => ({ ...hit, fault }));
 }
 
-/** Without what stands before and after it; empty: it cannot be read. */
+/** Returns the trimmed source line at a position, or an empty string if it cannot be read. */
 export function lineAt({ file, line }: Position): string {
   const opened = readText(file);
   return 'text' in opened ? (opened.text.split(/\r?\n/)[line - 1]?.trim() ?? '') : '';
 }
 
-/** A line that several nodes share is told once, of the first of them. */
+/** Keeps only the first hit of each source line, since several nodes may share a line. */
 export function oncePerLine(hits: readonly Hit[]): readonly Hit[] {
   const seen = new Set<string>();
   return hits.filter(({ at: { file, line } }) => {
@@ -46,39 +52,39 @@ export function oncePerLine(hits: readonly Hit[]): readonly Hit[] {
   });
 }
 
-/** What is the same in several places is told once, of the first of them. */
+/** Merges hits with the same message into the first one, which then lists the other positions. */
 export function oncePerMessage(hits: readonly Hit[]): readonly Hit[] {
   const seen = new Map<string, Hit[]>();
   for (const hit of oncePerLine(hits)) seen.set(hit.message, [...(seen.get(hit.message) ?? []), hit]);
   return [...seen.values()].map(([first, ...others]) => {
     if (others.length === 0) return first!;
     const folder = dirname(first!.at.file);
-    const places = others.map(({ at: { file, line } }) =>
+    const positions = others.map(({ at: { file, line } }) =>
       file === first!.at.file ? `:${line}` : `${relative(folder, file)}:${line}`,
     );
-    return { ...first!, message: `${first!.message} So too at ${places.join(', ')}.` };
+    return { ...first!, message: `${first!.message} So too at ${positions.join(', ')}.` };
   });
 }
 
-function filesOf({ compose, draft }: LintContext, at: Position): readonly string[] {
+function userFilesOf({ compose, draft }: LintContext, at: Position): readonly string[] {
   return [...new Set([at.file, ...(compose === null ? [draft.file] : compose.files)])];
 }
 
-/** Where a word stands in the files that somebody wrote; null: nowhere. */
-export function placeOf(site: LintContext, word: string, at: Position): Position | null {
+/** Returns the first position of a word in the user's files. Null if it does not occur. */
+export function placeOf(context: LintContext, word: string, at: Position): Position | null {
   const pattern = new RegExp(`(?<!\\w)${word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?!\\w)`);
-  for (const file of filesOf(site, at)) {
+  for (const file of userFilesOf(context, at)) {
     const opened = readText(file);
     if ('error' in opened) continue;
-    const found = pattern.exec(opened.text);
-    if (found === null) continue;
-    const before = opened.text.slice(0, found.index).split('\n');
+    const match = pattern.exec(opened.text);
+    if (match === null) continue;
+    const before = opened.text.slice(0, match.index).split('\n');
     return { file, line: before.length, column: before.at(-1)!.length + 1 };
   }
   return null;
 }
 
-/** Whether a text stands in the files that somebody wrote: a script may have found it out at the start. */
-export function isWritten(site: LintContext, text: string, at: Position): boolean {
-  return placeOf(site, text, at) !== null;
+/** Whether a text occurs literally in the user's files, as opposed to being computed by a start script. */
+export function isWritten(context: LintContext, text: string, at: Position): boolean {
+  return placeOf(context, text, at) !== null;
 }

@@ -1,4 +1,7 @@
-/** Whether what a node writes into its configuration file is there after a restart: whom it follows, or what a Sentinel knows. */
+/**
+ * Determines whether a node's rewrites of its config file (a server's role, a Sentinel's state) survive a
+ * restart.
+ */
 import { posix } from 'node:path';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -10,38 +13,43 @@ import { readServerCall, type ServerCall } from '../docker/serverCall.ts';
 import { isOwned } from './ownership.ts';
 import { type LintContext, lineOf } from './site.ts';
 
-/** Why it is not kept. */
+/** The reason why config rewrites are lost. */
 export type Loss =
-  /** There is no file: all of it stands on the command line. */
+  /** There is no config file: all options are on the command line. */
   | 'no-file'
   | 'read-only'
-  /** Mounted alone: it can be written, but not replaced, as Redis does. */
+  /**
+   * The file is a single-file bind mount: it can be written to, but not replaced by a rename as Redis does.
+   */
   | 'mounted-alone'
-  /** It belongs to another user than the process. */
+  /** The file belongs to another user than the one running the process. */
   | 'not-owned'
   | 'command-line'
-  /** Each start writes it anew. */
+  /** Every start regenerates the file. */
   | 'written-anew';
 
-/** Of a Sentinel's id: hexadecimal digits. */
+/** Length of a Sentinel id in hexadecimal digits. */
 const ID_LENGTH = 40;
 
 export interface Kept {
   readonly loss: Loss | null;
-  /** What shows it. */
+  /** The position to report, such as the mount that causes the loss. */
   readonly at: Position;
 }
 
-/** The configuration file of a server, as it sees it; null: none. */
+/** Returns the path of a server's config file inside its container. Null if it has none. */
 export function configPathOf({ server }: Origin): string | null {
   const { configPath } = readServerCall(server.words, startOf(''));
   if (configPath === null || configPath === '-') return null;
   return realPath(server.files, posix.resolve(server.folder, configPath));
 }
 
-/** Where the file of a Sentinel lies, if it can write there: outside of its container, or in one with others; empty: nowhere. */
-export function fileOf(site: LintContext, { node }: SentinelDraft): string {
-  const origin = site.compose?.origins.get(node.name);
+/**
+ * Returns a key for a Sentinel's writable config file, equal for Sentinels that share the file through a
+ * mount or a container. Empty if the file is not writable or cannot be shared.
+ */
+export function fileOf(context: LintContext, { node }: SentinelDraft): string {
+  const origin = context.compose?.origins.get(node.name);
   const path = origin === undefined ? null : configPathOf(origin);
   if (path === null || node.configFile !== 'writable') return '';
   const mount = mountOf(origin!.server.files, path);
@@ -53,12 +61,15 @@ export function fileOf(site: LintContext, { node }: SentinelDraft): string {
   return hostPath(mount, path) ?? (volume === undefined ? '' : `${volume}:${path}`);
 }
 
-/** What each Sentinel takes for its own id where another has noted that in the same file before it started (S-PERSIST-3). */
-export function sharedIds(site: LintContext): ReadonlyMap<string, string> {
+/**
+ * Maps Sentinel name → id for Sentinels that share a config file: each reads the id that the first one wrote
+ * there (S-PERSIST-3).
+ */
+export function sharedIds(context: LintContext): ReadonlyMap<string, string> {
   const first = new Map<string, SentinelDraft>();
   const ids = new Map<string, string>();
-  for (const sentinel of site.draft.sentinels) {
-    const file = fileOf(site, sentinel);
+  for (const sentinel of context.draft.sentinels) {
+    const file = fileOf(context, sentinel);
     const { name, config } = first.get(file)?.node ?? sentinel.node;
     if (!first.has(file)) first.set(file, sentinel);
     else if (file !== '' && config.myId === '') {
@@ -69,22 +80,25 @@ export function sharedIds(site: LintContext): ReadonlyMap<string, string> {
   return ids;
 }
 
-function saysRole({ options }: ServerCall): boolean {
+function setsRole({ options }: ServerCall): boolean {
   return options.some(({ words }) => /^(?:replicaof|slaveof)$/i.test(words[0]!.text));
 }
 
-/** Nodes that run in no container are taken to keep their files. */
-export function keptBy(site: LintContext, draft: RedisDraft | SentinelDraft): Kept {
+/**
+ * Returns whether a node's config rewrites survive a restart. Nodes outside containers are assumed to keep
+ * their files.
+ */
+export function keptBy(context: LintContext, draft: RedisDraft | SentinelDraft): Kept {
   const { node } = draft;
-  const origin = site.compose?.origins.get(node.name);
+  const origin = context.compose?.origins.get(node.name);
   const at = lineOf(draft, 'replicaof');
-  // A server that asks the Sentinels at each start needs no note.
+  // A server that asks the Sentinels for the master on every start does not need to persist its role.
   if (origin === undefined || (node.kind === 'redis' && node.told === 'by-sentinels'))
     return { loss: null, at };
   const path = configPathOf(origin);
   if (path === null) return { loss: 'no-file', at };
-  // It goes before the file, whatever that keeps.
-  if (origin.keepsFile === false && saysRole(readServerCall(origin.server.words, at)))
+  // A role on the command line overrides the file.
+  if (origin.keepsFile === false && setsRole(readServerCall(origin.server.words, at)))
     return { loss: 'command-line', at };
   const mount = mountOf(origin.server.files, path);
   if (node.configFile === 'read-only') return { loss: 'read-only', at: mount?.at ?? at };

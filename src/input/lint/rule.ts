@@ -1,37 +1,40 @@
-/** A rule of `sentinelsim check`: when it applies, what it costs in an outage, and how to mend it. */
+/**
+ * Types for the lint rules of `sentinelsim check`: when a rule applies, what the problem costs in an outage,
+ * and how to fix it.
+ */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Fault } from './fault.ts';
 import type { LintContext } from './site.ts';
 
 export type Severity = Diagnostic['severity'];
 
-/** Lines in the place of one. */
+/** The replacement of one config line by other lines. */
 export interface Edit {
   readonly at: Position;
-  /** The line as it was read, without what stands before and after it. */
+  /** The original line as it was read, trimmed. */
   readonly found: string;
   readonly lines: readonly string[];
 }
 
-/** A place where a rule applies. */
+/** One violation of a rule. */
 export interface Hit {
   readonly at: Position;
-  /** What is the case here and what comes of it, with the names of this deployment. */
+  /** Describes the problem and its consequence, using the names in this deployment. */
   readonly message: string;
-  /** Where it is not the rule's usual one. */
+  /** Overrides the rule's default severity. */
   readonly severity?: Severity;
-  /** Where there is something better to say than the rule does. */
-  readonly mend?: string;
-  /** Lines that would mend it. */
+  /** Overrides the rule's generic fix. */
+  readonly fix?: string;
+  /** The edits that `--fix` applies. */
   readonly edits?: readonly Edit[];
 }
 
-/** With the outage that it is about; null: none that a run could show, unlike others of its rule. */
+/** A hit with the outage to simulate. `fault` is null if no run can show this particular hit. */
 export interface PlayedHit extends Hit {
   readonly fault: Fault | null;
 }
 
-/** Why no run shows what a rule is about. */
+/** The reasons why a rule's cost is not simulated. A rule's `unplayed` field names one of them. */
 export const UNPLAYED = {
   harmless: 'No write waits for it, and none is lost.',
   'said-elsewhere': 'Where what it does not set is missed, another rule says so, with a figure.',
@@ -43,26 +46,27 @@ export const UNPLAYED = {
     'It fails outside of the cluster: in Docker, in a registry, on the way to clients elsewhere.',
 } as const;
 
-interface Described {
+interface RuleMetadata {
   readonly id: string;
   readonly severity: Severity;
-  /** When it applies, in a sentence. */
+  /** When the rule applies, in one sentence. */
   readonly when: string;
-  /** What that costs. */
+  /** What the problem costs in an outage. */
   readonly costs: string;
+  /** The generic fix, shown unless a hit has its own. */
   readonly mend: string;
-  /** Where one can look it up. */
+  /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/rules.md. */
   readonly source: string;
 }
 
-/** Its findings say which outage they are about, and a run tells what that costs. */
-export interface PlayedRule extends Described {
-  readonly find: (site: LintContext) => readonly PlayedHit[];
+/** A rule whose hits name an outage, which `check` simulates to measure the cost. */
+export interface PlayedRule extends RuleMetadata {
+  readonly find: (context: LintContext) => readonly PlayedHit[];
 }
 
-export interface UnplayedRule extends Described {
+export interface UnplayedRule extends RuleMetadata {
   readonly unplayed: keyof typeof UNPLAYED;
-  readonly find: (site: LintContext) => readonly Hit[];
+  readonly find: (context: LintContext) => readonly Hit[];
 }
 
 export type Rule = PlayedRule | UnplayedRule;

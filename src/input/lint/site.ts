@@ -1,4 +1,7 @@
-/** What rules look at: the nodes of a deployment, who watches whom, and the containers that they run in. */
+/**
+ * The input of lint rules: the nodes of a deployment, which Sentinels monitor which masters, and the
+ * containers they run in.
+ */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
@@ -15,49 +18,52 @@ import { ownWords } from '../compose/ownWords.ts';
 import type { ComposeProject, ComposeService } from '../compose/project.ts';
 import type { Origin } from '../compose/readNodes.ts';
 
-/** A Sentinel, and one master that it watches. */
+/** One Sentinel together with one master that it monitors. */
 export interface Watcher {
   readonly sentinel: SentinelDraft;
   readonly master: MonitoredMaster;
-  /** Its `monitor` line. */
+  /** Position of the `sentinel monitor` line. */
   readonly at: Position;
 }
 
-/** All Sentinels that watch a master of this name. */
+/** All Sentinels that monitor a master under the same name. */
 export interface Watch {
   readonly name: string;
-  readonly watchers: readonly [Watcher, ...Watcher[]];
+  readonly monitors: readonly [Watcher, ...Watcher[]];
 }
 
-/** A master with all that follow it, directly or not. */
+/** A master with its direct and chained replicas, and the Sentinels that monitor it. */
 export interface Group {
   readonly master: RedisDraft;
   readonly replicas: readonly RedisDraft[];
-  readonly watchers: readonly Watcher[];
+  readonly monitors: readonly Watcher[];
 }
 
-/** The project of Docker Compose that the nodes belong to. */
+/** The Docker Compose project that the nodes belong to. */
 export interface Compose {
   readonly project: ComposeProject;
   readonly origins: ReadonlyMap<string, Origin>;
-  /** Containers that are meant to have a server or a Sentinel, and do not get that far. */
+  /** Containers that should run a server or Sentinel but fail before starting it. */
   readonly failed: readonly string[];
-  /** The files that Compose reads, those of variables too. */
+  /** The files that Compose reads, including env files. */
   readonly files: readonly string[];
 }
 
 export interface LintContext {
   readonly draft: DeploymentDraft;
   readonly groups: readonly Group[];
-  readonly watches: readonly Watch[];
-  /** Machines, as their owner names them. */
+  readonly monitorSets: readonly Watch[];
+  /** Host groups (the `boxes` key): machine name → the nodes on it. */
   readonly boxes: Deployment['boxes'];
-  /** What the readers of the files say. */
+  /** Diagnostics from loading the files. */
   readonly problems: readonly Diagnostic[];
   readonly compose: Compose | null;
 }
 
-/** Services that are meant to run servers, or Sentinels, of which nothing is known but that. */
+/**
+ * Returns the services that should run a server or Sentinel but fail before starting it, so that their
+ * configuration is unknown.
+ */
 export function failedOf({ compose }: LintContext, kind: 'redis' | 'sentinel'): readonly ComposeService[] {
   const isSentinel = (service: ComposeService) =>
     /sentinel/i.test([service.name, service.image, ...ownWords(service)].join(' '));
@@ -66,12 +72,15 @@ export function failedOf({ compose }: LintContext, kind: 'redis' | 'sentinel'): 
   );
 }
 
-/** Whether all are known that are meant to be there: only then they can be counted. */
-export function isWhole(site: LintContext, kind: 'redis' | 'sentinel'): boolean {
-  return failedOf(site, kind).length === 0;
+/** Whether all intended nodes of a kind are known. Rules may count nodes only then. */
+export function isWhole(context: LintContext, kind: 'redis' | 'sentinel'): boolean {
+  return failedOf(context, kind).length === 0;
 }
 
-/** Whether an empty variable has cut a line of its configuration short: nobody knows what would stand there. */
+/**
+ * Whether an empty variable has truncated one of the node's config lines, so that the intended value is
+ * unknown.
+ */
 export function isCutShort(
   { compose, problems }: LintContext,
   { node }: RedisDraft | SentinelDraft,
@@ -85,7 +94,7 @@ export function nameOf({ node }: RedisDraft | SentinelDraft): string {
   return node.name;
 }
 
-/** Where a directive is set, else where the node is. */
+/** Returns the position of the first of the directives that is set, or else of the node. */
 export function lineOf(
   { node, places }: RedisDraft | SentinelDraft,
   ...directives: readonly string[]
@@ -94,7 +103,7 @@ export function lineOf(
   return name === undefined ? node.at : places.get(name)!.at;
 }
 
-/** Where a value of a master is set, else the line that names the master. */
+/** Returns the position of a per-master Sentinel option, or else of the `sentinel monitor` line. */
 export function settingOf({ sentinel, master, at }: Watcher, directive: string): Position {
   return sentinel.places.get(`${directive} ${master.name}`)?.at ?? at;
 }
@@ -103,39 +112,42 @@ export function serversOf({ master, replicas }: Group): readonly RedisDraft[] {
   return [master, ...replicas];
 }
 
-/** Whom it watches. */
-export function groupOf({ groups }: LintContext, watcher: Watcher): Group | undefined {
-  return groups.find(({ watchers }) => watchers.includes(watcher));
+/** Returns the replication group that a Sentinel monitors. */
+export function groupOf({ groups }: LintContext, monitor: Watcher): Group | undefined {
+  return groups.find(({ monitors }) => monitors.includes(monitor));
 }
 
-/** The group that a server belongs to. */
+/** Returns the replication group that a server belongs to. */
 export function groupWith({ groups }: LintContext, server: RedisDraft): Group | undefined {
   return groups.find((group) => serversOf(group).includes(server));
 }
 
-/** The host as its line has it: `extra_hosts` may make an address of it. */
+/**
+ * Returns the host as written in the `sentinel monitor` line, before `extra_hosts` replaces it with an IP
+ * address.
+ */
 export function writtenHost({ sentinel, master }: Watcher): string {
   return sentinel.places.get(master.name)?.words[3]?.text ?? master.host;
 }
 
-function watchesOf({ sentinels }: DeploymentDraft): readonly Watch[] {
-  const watches = new Map<string, [Watcher, ...Watcher[]]>();
+function monitorSetsOf({ sentinels }: DeploymentDraft): readonly Watch[] {
+  const monitorSets = new Map<string, [Watcher, ...Watcher[]]>();
   for (const sentinel of sentinels) {
     for (const master of sentinel.node.config.masters) {
-      const watcher = { sentinel, master, at: sentinel.places.get(master.name)?.at ?? sentinel.node.at };
-      const others = watches.get(master.name);
-      if (others === undefined) watches.set(master.name, [watcher]);
-      else others.push(watcher);
+      const monitor = { sentinel, master, at: sentinel.places.get(master.name)?.at ?? sentinel.node.at };
+      const others = monitorSets.get(master.name);
+      if (others === undefined) monitorSets.set(master.name, [monitor]);
+      else others.push(monitor);
     }
   }
-  return [...watches].map(([name, watchers]) => ({ name, watchers }));
+  return [...monitorSets].map(([name, monitors]) => ({ name, monitors }));
 }
 
-/** By their own files, and by what Sentinels are told of replicas. */
-function followsOf(draft: DeploymentDraft): Follows {
-  const follows = new Map<string, string>();
+/** Maps each replica to its master, from `replicaof` lines and the Sentinels' `known-replica` lines. */
+function replicationLinksOf(draft: DeploymentDraft): Follows {
+  const masterOf = new Map<string, string>();
   const add = (replica: string | null | undefined, master: string | undefined) => {
-    if (replica != null && master !== undefined && replica !== master) follows.set(replica, master);
+    if (replica != null && master !== undefined && replica !== master) masterOf.set(replica, master);
   };
   for (const { node } of draft.sentinels) {
     for (const master of node.config.masters) {
@@ -147,30 +159,30 @@ function followsOf(draft: DeploymentDraft): Follows {
     if (node.config.replicaof !== null)
       add(node.name, redisAt(draft, node.config.replicaof, node.name)?.node.name);
   }
-  return follows;
+  return masterOf;
 }
 
-function rootOf(node: string, follows: Follows): string {
-  const master = follows.get(node);
-  return master === undefined || circleFrom(node, follows).length > 0 ? node : rootOf(master, follows);
+function rootOf(node: string, masterOf: Follows): string {
+  const master = masterOf.get(node);
+  return master === undefined || circleFrom(node, masterOf).length > 0 ? node : rootOf(master, masterOf);
 }
 
-function groupsOf(draft: DeploymentDraft, watches: readonly Watch[]): readonly Group[] {
-  const follows = followsOf(draft);
-  const watchers = watches.flatMap((watch) => watch.watchers);
-  const seen = watchers.map((watcher) => {
-    const name = redisAt(draft, watcher.master, watcher.sentinel.node.name)?.node.name;
-    return { watcher, root: name === undefined ? null : rootOf(name, follows) };
+function groupsOf(draft: DeploymentDraft, monitorSets: readonly Watch[]): readonly Group[] {
+  const masterOf = replicationLinksOf(draft);
+  const monitors = monitorSets.flatMap((monitorSet) => monitorSet.monitors);
+  const monitorRoots = monitors.map((monitor) => {
+    const name = redisAt(draft, monitor.master, monitor.sentinel.node.name)?.node.name;
+    return { monitor, root: name === undefined ? null : rootOf(name, masterOf) };
   });
-  const watched = new Set(seen.flatMap(({ root }) => root ?? []));
-  const aside = unwatchedGroups(draft, follows, watched).flat();
-  const masters = draft.redis.filter((each) => !aside.includes(each) && !follows.has(each.node.name));
+  const monitoredRoots = new Set(monitorRoots.flatMap(({ root }) => root ?? []));
+  const unmonitored = unwatchedGroups(draft, masterOf, monitoredRoots).flat();
+  const masters = draft.redis.filter((each) => !unmonitored.includes(each) && !masterOf.has(each.node.name));
   return masters.map((master) => ({
     master,
     replicas: draft.redis.filter(
-      (each) => each !== master && rootOf(each.node.name, follows) === master.node.name,
+      (each) => each !== master && rootOf(each.node.name, masterOf) === master.node.name,
     ),
-    watchers: seen.filter(({ root }) => root === master.node.name).map(({ watcher }) => watcher),
+    monitors: monitorRoots.filter(({ root }) => root === master.node.name).map(({ monitor }) => monitor),
   }));
 }
 
@@ -179,6 +191,13 @@ export function siteOf(
   boxes: Deployment['boxes'],
   compose: Compose | null,
 ): LintContext {
-  const watches = watchesOf(draft);
-  return { draft, groups: groupsOf(draft, watches), watches, boxes, problems: draft.problems, compose };
+  const monitorSets = monitorSetsOf(draft);
+  return {
+    draft,
+    groups: groupsOf(draft, monitorSets),
+    monitorSets,
+    boxes,
+    problems: draft.problems,
+    compose,
+  };
 }

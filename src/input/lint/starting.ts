@@ -1,4 +1,4 @@
-/** Which nodes do not start, and what the others miss then. */
+/** Determines which nodes fail to start, and the outage that their absence causes. */
 
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
@@ -6,39 +6,47 @@ import { UNKNOWN } from '../../util/parsing/problems.ts';
 import { agreedBy, type Fault, leftTo } from './fault.ts';
 import { type LintContext, nameOf, serversOf } from './site.ts';
 
-/** Errors of servers that run. */
-const PLAYED = ['no-sentinel', 'master-not-found', 'replica-unusable'];
+/** Rules whose errors do not stop a node from starting. */
+const NON_FATAL_RULES = ['no-sentinel', 'master-not-found', 'replica-unusable'];
 
-function isAbout({ node, places }: RedisDraft | SentinelDraft, at: Position): boolean {
+function configuresNode({ node, places }: RedisDraft | SentinelDraft, at: Position): boolean {
   const lines = [node.at, ...[...places.values()].map((line) => line.at)];
-  // All nodes of a project may stand in one file of YAML; a configuration file is one node's own.
-  const isOwn = !/\.ya?ml$/.test(at.file);
-  return lines.some(({ file, line }) => file === at.file && (isOwn || line === at.line));
+  // One YAML file may define all nodes, so the line must match; a config file belongs to one node.
+  const isConfigFile = !/\.ya?ml$/.test(at.file);
+  return lines.some(({ file, line }) => file === at.file && (isConfigFile || line === at.line));
 }
 
-/** The nodes that a line configures. */
+/** Returns the nodes that the line at a position configures. */
 export function nodesAt({ draft }: LintContext, at: Position): readonly string[] {
-  return [...draft.redis, ...draft.sentinels].filter((each) => isAbout(each, at)).map(nameOf);
+  return [...draft.redis, ...draft.sentinels].filter((each) => configuresNode(each, at)).map(nameOf);
 }
 
-/** Nodes that one of their own lines keeps from starting, or whose container ends before; null: it is unclear who. */
-export function refusedIn(site: LintContext): readonly string[] | null {
-  const readOnly = site.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
-  const failed = site.compose?.failed ?? [];
-  const errors = site.problems.filter(
-    ({ severity, rule = '' }) => severity === 'error' && !PLAYED.includes(rule),
+/**
+ * Returns the nodes that do not start because of a config error or because their container exits early. Null
+ * if an error cannot be attributed to a node.
+ */
+export function refusedIn(context: LintContext): readonly string[] | null {
+  const readOnly = context.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
+  const failed = context.compose?.failed ?? [];
+  const errors = context.problems.filter(
+    ({ severity, rule = '' }) => severity === 'error' && !NON_FATAL_RULES.includes(rule),
   );
-  const isKnown = ({ rule, at }: Diagnostic) =>
-    rule !== UNKNOWN && (nodesAt(site, at).length > 0 || failed.length > 0);
-  return errors.every(isKnown)
-    ? [...new Set([...failed, ...readOnly, ...errors.flatMap(({ at }) => nodesAt(site, at))])]
+  const isAttributable = ({ rule, at }: Diagnostic) =>
+    rule !== UNKNOWN && (nodesAt(context, at).length > 0 || failed.length > 0);
+  return errors.every(isAttributable)
+    ? [...new Set([...failed, ...readOnly, ...errors.flatMap(({ at }) => nodesAt(context, at))])]
     : null;
 }
 
-/** The group without these nodes: a replica less that could take over, a Sentinel less that could be spared. */
-export function missing(site: LintContext, names: readonly string[] | null): Fault | null {
+/**
+ * Returns the fault that shows the cost of missing nodes: no master, one replica fewer to promote, or one
+ * Sentinel fewer to spare.
+ */
+export function missing(context: LintContext, names: readonly string[] | null): Fault | null {
   if (names === null) return null;
-  const group = site.groups.find((each) => serversOf(each).some((server) => names.includes(nameOf(server))));
-  if (group === undefined) return agreedBy(site.groups[0], names);
+  const group = context.groups.find((each) =>
+    serversOf(each).some((server) => names.includes(nameOf(server))),
+  );
+  if (group === undefined) return agreedBy(context.groups[0], names);
   return names.includes(nameOf(group.master)) ? { outage: 'never-there', group } : leftTo(group, names);
 }

@@ -1,4 +1,4 @@
-/** What whoever simulates a deployment should know before he looks at a run: the rules that decide how it goes. */
+/** Lint rules that affect a simulation, reported when a deployment loads. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
 import { addError, addWarning } from '../../util/parsing/problems.ts';
@@ -23,7 +23,7 @@ import { sentinelsClosed } from './rules/sentinelsClosed.ts';
 import { tlsOneSided } from './rules/tlsOneSided.ts';
 import { type Compose, siteOf } from './site.ts';
 
-const RULES: readonly Rule[] = [
+const LOAD_TIME_RULES: readonly Rule[] = [
   sentinelConfigNotWritable,
   folderNotWritable,
   scriptNotExecutable,
@@ -43,19 +43,25 @@ const RULES: readonly Rule[] = [
   oneMachine,
 ];
 
-/** What no run would show: the Sentinels end, or nobody understands anybody, as here all speak the same language. */
-const FATAL: readonly Rule[] = [sentinelConfigNotWritable, tlsOneSided];
+/**
+ * Rules whose errors a run cannot show: the Sentinels would exit, or connections would fail over TLS, which
+ * is not simulated.
+ */
+const FATAL_RULES: readonly Rule[] = [sentinelConfigNotWritable, tlsOneSided];
 
-/** Adds them to the problems of the draft. Only what keeps the simulation from starting is an error there. */
+/**
+ * Adds the findings to the draft's problems. Only findings that prevent a simulation are errors; the rest are
+ * warnings.
+ */
 export function tellFindings(
   draft: DeploymentDraft,
   boxes: Deployment['boxes'],
   compose: Compose | null,
 ): void {
-  const { findings } = find(siteOf({ ...draft, problems: [] }, boxes, compose), RULES);
+  const { findings } = find(siteOf({ ...draft, problems: [] }, boxes, compose), LOAD_TIME_RULES);
   for (const { rule, severity, at, message, mend } of findings) {
     if (severity === 'note') continue;
-    const isFatal = severity === 'error' && FATAL.includes(rule);
+    const isFatal = severity === 'error' && FATAL_RULES.includes(rule);
     const add = isFatal ? addError : addWarning;
     add(draft.problems, at, `${message.replace(/\.$/, '')} (${rule.id})`, { hint: mend, rule: rule.id });
   }

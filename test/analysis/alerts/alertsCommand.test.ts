@@ -20,34 +20,34 @@ const SCENARIO = `topology:
 timeline: [{ at: 0s, VERB }]
 `;
 
-async function alerts(words: readonly string[], files: Record<string, string> = {}) {
+async function alerts(args: readonly string[], files: Record<string, string> = {}) {
   const folder = temporaryFolder();
   for (const [name, text] of Object.entries({ 'rules.yml': RULES, ...files })) {
     writeFileSync(join(folder, name), text);
   }
-  const said = { out: '', err: '' };
-  const stream = (name: keyof typeof said) => ({
+  const captured = { out: '', err: '' };
+  const stream = (name: keyof typeof captured) => ({
     write: (text: string) => {
-      said[name] += text;
+      captured[name] += text;
       return true;
     },
     once: () => {},
   });
-  const named = words.map((word) => (word === 'rules.yml' || word in files ? join(folder, word) : word));
-  const request = readArguments(['alerts', ...named]) as AlertsRequest;
+  const resolvedArgs = args.map((arg) => (arg === 'rules.yml' || arg in files ? join(folder, arg) : arg));
+  const request = readArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
   const status = await alertsCommand(request, new URL('file:///none'), output, new AbortController().signal);
-  return { status, ...said };
+  return { status, ...captured };
 }
 
-function playing(verb: string) {
-  const files = { 'play.yaml': SCENARIO.replace('VERB', verb) };
+function runScenario(action: string) {
+  const files = { 'play.yaml': SCENARIO.replace('VERB', action) };
   return alerts(['play.yaml', 'rules.yml', '--runs', '4', '--json'], files);
 }
 
 describe('sentinelsim alerts', () => {
-  it('a server that crashes for 50 s: redis_up is 0, and one minute is too long to wait', async () => {
-    const { status, out, err } = await playing('kill: r1 }, { at: 50s, start: r1');
+  it('fires on redis_up == 0 for a 50 s crash, but not with for: 1m', async () => {
+    const { status, out, err } = await runScenario('kill: r1 }, { at: 50s, start: r1');
     const { alerts: fired, silent, unjudged } = JSON.parse(out);
     expect(fired).toEqual([expect.objectContaining({ alert: 'Down', node: 'r1', runs: 1 })]);
     expect(fired[0].firstS[2]).toBeLessThanOrEqual(30);
@@ -57,12 +57,12 @@ describe('sentinelsim alerts', () => {
     expect(status).toBe(0);
   });
 
-  it('a server that hangs is never down: its scrapes fail', async () => {
-    const { out } = await playing('pause: r1, for: 50s');
+  it('reports a paused server as a failed scrape, not as redis_up == 0', async () => {
+    const { out } = await runScenario('pause: r1, for: 50s');
     expect(JSON.parse(out).alerts).toEqual([expect.objectContaining({ alert: 'ScrapeFails', node: 'r1' })]);
   });
 
-  it('a fault of which nobody is told makes it fail, unless it is excepted', async () => {
+  it('exits with 1 if a fault raises no alert, unless --except lists it', async () => {
     const { status, out } = await alerts(['rules.yml', 'examples/redis-ha', '--runs', '1']);
     expect(status).toBe(1);
     expect(out).toMatch(/^Four of 11 faults may go unalerted\.\n\nfault .*\nsplit /);
@@ -72,7 +72,7 @@ describe('sentinelsim alerts', () => {
     expect(rest).toMatchObject({ status: 0, out: expect.stringMatching(/^Each of the seven faults/) });
   });
 
-  it('what Prometheus would refuse is refused, at its place', async () => {
+  it('rejects invalid PromQL with its position', async () => {
     const broken = `groups:\n  - name: a\n    rules:\n      - alert: Down\n        expr: |\n          up ==\n            and up\n`;
     await expect(alerts(['b.yml', 'examples/redis-ha'], { 'b.yml': broken })).rejects.toThrow(
       /b\.yml:7:17: error/,

@@ -1,4 +1,4 @@
-/** `--metrics` writes what Prometheus' own tools read. Left out where they are not installed. */
+/** Tests that promtool accepts the output of `--metrics`. Skipped if promtool is not installed. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,14 +12,14 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 
-it.skipIf(!hasPromtool)('promtool finds no fault with the series, and makes a database of them', () => {
+it.skipIf(!hasPromtool)('promtool accepts the series and builds a TSDB from them', () => {
   const prepared = prepare('examples/redis-ha');
   const { deployment } = prepared.scenario;
   const faults = faultsOf(deployment, 60_000_000).filter(({ name }) => ['healthy', 'crash'].includes(name));
-  const installation = usualInstallation(deployment);
-  const plays = faultPlays(prepared, faults, installation, 60);
+  const setup = usualInstallation(deployment);
+  const runs = faultPlays(prepared, faults, setup, 60);
   const file = join(temporaryFolder(), 'metrics.txt');
-  writeFileSync(file, [...metricsText(plays, faults, installation, 1)].join(''));
+  writeFileSync(file, [...metricsText(runs, faults, setup, 1)].join(''));
   const text = readFileSync(file, 'utf8');
   expect(text).toMatch(/^redis_up\{instance="redis-master",job="redis"\} 0 \d+$/m);
   expect(text).toMatch(/^sentinelsim_fault\{fault="crash"\} 1 \d+$/m);

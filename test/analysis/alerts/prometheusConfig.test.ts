@@ -7,7 +7,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { type Diagnostic, formatDiagnostic, InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const ASKED = `metrics_path: /scrape
+const SCRAPE_VIA_EXPORTER = `metrics_path: /scrape
     relabel_configs:
       - { source_labels: [__address__], target_label: __param_target }
       - { source_labels: [__param_target], regex: 'redis://(.*):.*', target_label: instance }
@@ -18,11 +18,11 @@ rule_files: [/etc/prometheus/rules/*.yml]
 scrape_configs:
   - job_name: redis
     static_configs: [{ targets: ['redis://redis-master:6379', 'redis://redis-replica-1:6379'], labels: { team: shop } }]
-    ${ASKED}
+    ${SCRAPE_VIA_EXPORTER}
   - job_name: sentinel
     scrape_interval: 5s
     static_configs: [{ targets: ['redis://redis-sentinel-1:26379'] }]
-    ${ASKED}
+    ${SCRAPE_VIA_EXPORTER}
   - job_name: node
     static_configs: [{ targets: ['host:9100'] }]
   - job_name: wrong
@@ -30,7 +30,7 @@ scrape_configs:
 `;
 const RULES = "groups: [{ name: a, rules: [{ alert: Down, expr: 'redis_up == 0' }] }]";
 
-function written(files: Readonly<Record<string, string>>): string {
+function writeTempFiles(files: Readonly<Record<string, string>>): string {
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'rules'));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -41,8 +41,8 @@ const messages = (problems: readonly Diagnostic[]) =>
   problems.map((each) => formatDiagnostic(each).split('\n')[0]!.replace(/^.*\//, ''));
 
 describe('prometheus.yml', () => {
-  it('says whom Prometheus asks, how often, and under which labels; its rules are read', () => {
-    const folder = written({ 'prometheus.yml': CONFIG, 'rules/redis.yml': RULES });
+  it('yields the targets, intervals, labels and rule files', () => {
+    const folder = writeTempFiles({ 'prometheus.yml': CONFIG, 'rules/redis.yml': RULES });
     const problems: Diagnostic[] = [];
     const { config, book } = sortFiles([join(folder, 'prometheus.yml'), 'examples/redis-ha'], problems);
     const { targets, evaluateEveryMs } = installationOf(config!, prepare('examples/redis-ha'), problems);
@@ -63,8 +63,12 @@ describe('prometheus.yml', () => {
     ]);
   });
 
-  it('is found beside the rules; rules that are named stand in place of its own', () => {
-    const folder = written({ 'prometheus.yml': CONFIG, 'own.yml': RULES, 'rules/redis.yml': 'groups: []' });
+  it('is found next to the rule files, which replace its rule_files', () => {
+    const folder = writeTempFiles({
+      'prometheus.yml': CONFIG,
+      'own.yml': RULES,
+      'rules/redis.yml': 'groups: []',
+    });
     const { config, book } = sortFiles([join(folder, 'own.yml'), 'examples/redis-ha'], []);
     expect(config?.path).toBe(join(folder, 'prometheus.yml'));
     expect(book.groups).toHaveLength(1);
@@ -79,10 +83,10 @@ describe('prometheus.yml', () => {
     ['scrape_configs: [{ job_name: a }, { job_name: a }]', '1:47', 'two scrape configurations'],
     ['scrape_configs: [{ job_name: a, relabel_configs: [{ action: kep }] }]', '1:61', 'there is no such'],
     ['scrape_configs: [{ job_name: a, relabel_configs: [{ regex: a }] }]', '1:51', 'relabel action replace'],
-  ])('%s is refused at %s', (text, place, message) => {
-    const folder = written({ 'prometheus.yml': `${text}\nrule_files: []\n` });
+  ])('%s is rejected at %s', (text, position, message) => {
+    const folder = writeTempFiles({ 'prometheus.yml': `${text}\nrule_files: []\n` });
     const read = () => sortFiles([join(folder, 'prometheus.yml')], []);
     expect(read).toThrow(InputError);
-    expect(read).toThrow(`prometheus.yml:${place}: error: ${message}`);
+    expect(read).toThrow(`prometheus.yml:${position}: error: ${message}`);
   });
 });

@@ -5,12 +5,12 @@ import { ExpressionError, parseExpression } from '../../../src/analysis/alerts/p
 import { Store } from '../../../src/analysis/alerts/promql/store.ts';
 import { EvaluationError, type Vector } from '../../../src/analysis/alerts/promql/vector.ts';
 
-/** Samples every 15 s from 0 s on; null ends the series. */
+/** Builds a store with one sample every 15 s from 0 s. Null ends a series. */
 function storeOf(series: readonly (readonly [Record<string, string>, readonly (number | null)[]])[]): Store {
   const store = new Store();
   for (const [labels, values] of series) {
-    values.forEach((value, place) => {
-      store.append(labels, value, place * 15_000);
+    values.forEach((value, index) => {
+      store.append(labels, value, index * 15_000);
     });
   }
   return store;
@@ -24,14 +24,14 @@ const store = storeOf([
   [{ [NAME]: 'calls', instance: 'r1' }, [0, 30, 60, 10, 40]],
 ]);
 
-/** Metric names are left out; `instance=value` for each series. */
-function at(sec: number, text: string): unknown {
+/** Evaluates an expression at `sec`. A vector is returned as one `instance=value` string per series. */
+function evaluateAt(sec: number, text: string): unknown {
   const value = evaluate(parseExpression(text), { store, atMs: sec * 1000, zeroUnixMs: 1_000_000 });
   if (typeof value !== 'object') return value;
   return (value as Vector).map((sample) => `${sample.labels.instance ?? ''}=${sample.value}`);
 }
 
-describe('PromQL is evaluated as Prometheus does', () => {
+describe('PromQL evaluation matches Prometheus', () => {
   it.each([
     [30, 'up == 0', ['r1=0']],
     [30, 'up{job="sentinel"}', []],
@@ -52,11 +52,11 @@ describe('PromQL is evaluated as Prometheus does', () => {
     [30, '-1 ^ 2', -1],
     [30, 'topk(1, calls) > 5', ['r1=60']],
   ])('at %i s: %s', (sec, text, expected) => {
-    expect(at(sec, text)).toEqual(expected);
+    expect(evaluateAt(sec, text)).toEqual(expected);
   });
 
-  it('gives up where one series has several partners', () => {
-    expect(() => at(30, 'role * on () up')).toThrow(EvaluationError);
+  it('throws if a series matches several series of the other side', () => {
+    expect(() => evaluateAt(30, 'role * on () up')).toThrow(EvaluationError);
   });
 
   it.each([
@@ -66,9 +66,9 @@ describe('PromQL is evaluated as Prometheus does', () => {
     ['max_over_time(up[5m:1m])', 14, true],
     ['up and 1', 7, false],
     ['1 == 1', 2, false],
-  ])('%s is refused at %i', (text, offset, isSound) => {
+  ])('%s is rejected at offset %i', (text, offset, isUnsupported) => {
     const read = () => parseExpression(text);
     expect(read).toThrow(ExpressionError);
-    expect(read).toThrow(expect.objectContaining({ offset, isSound }));
+    expect(read).toThrow(expect.objectContaining({ offset, isUnsupported }));
   });
 });

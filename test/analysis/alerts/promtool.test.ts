@@ -1,4 +1,7 @@
-/** Random expressions over random series: Prometheus' own tool must find what we find. Left out where it is not installed. */
+/**
+ * Differential test: random expressions over random series must give the same values as promtool. Skipped if
+ * promtool is not installed.
+ */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,18 +14,21 @@ import { EvaluationError, type Vector } from '../../../src/analysis/alerts/promq
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { inputOf, labelText, STEP_SEC, stock, stored, vector } from './randomSeries.ts';
 
-/** Each set of series costs promtool a database. */
-const STOCKS = 40;
+/** Number of series sets. Kept low because promtool builds a database for each. */
+const SERIES_SETS = 40;
 const CASES = 1000;
 
-/** Sums differ in their last digits by the order of adding, and promtool finds that what is no number differs from itself. */
-const rounded = (text: string) => `round(${text}, 0.0007) >= -Inf`;
+/**
+ * Rounds results, because the last digits of a sum depend on the order of addition, and filters out NaN,
+ * which promtool treats as unequal to itself.
+ */
+const withRounding = (text: string) => `round(${text}, 0.0007) >= -Inf`;
 
-/** What promtool is to find; nothing where Prometheus gives up. */
-function answered(expr: string, sec: number, store: Store) {
+/** Returns a promtool test case with our result as the expectation, or none if the evaluation fails. */
+function testCasesFor(expr: string, sec: number, store: Store) {
   try {
-    const found = evaluate(parseExpression(expr), { store, atMs: sec * 1000, zeroUnixMs: 0 }) as Vector;
-    const samples = found.map(({ labels, value }) => ({ labels: labelText(labels), value }));
+    const result = evaluate(parseExpression(expr), { store, atMs: sec * 1000, zeroUnixMs: 0 }) as Vector;
+    const samples = result.map(({ labels, value }) => ({ labels: labelText(labels), value }));
     return [{ expr, eval_time: `${sec}s`, exp_samples: samples }];
   } catch (error) {
     if (error instanceof EvaluationError) return [];
@@ -33,27 +39,28 @@ function answered(expr: string, sec: number, store: Store) {
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 
 it.skipIf(!hasPromtool)(
-  `${CASES} random expressions have the values that promtool finds`,
+  `${CASES} random expressions evaluate to the same values as in promtool`,
   { timeout: 300_000 },
   () => {
     const seed = Number(process.env.FC_SEED ?? 1);
-    const question = fc.tuple(vector, fc.integer({ min: 0, max: 600 }));
-    const size = CASES / STOCKS;
-    const drawn = fc.sample(fc.tuple(stock, fc.array(question, { minLength: size, maxLength: size })), {
+    const query = fc.tuple(vector, fc.integer({ min: 0, max: 600 }));
+    const size = CASES / SERIES_SETS;
+    const samples = fc.sample(fc.tuple(stock, fc.array(query, { minLength: size, maxLength: size })), {
       seed,
-      numRuns: STOCKS,
+      numRuns: SERIES_SETS,
     });
-    const tests = drawn.map(([all, questions]) => {
+    const tests = samples.map(([all, queries]) => {
       const store = stored(all);
       return {
         interval: `${STEP_SEC}s`,
         input_series: inputOf(all),
-        promql_expr_test: questions.flatMap(([text, sec]) => answered(rounded(text), sec, store)),
+        promql_expr_test: queries.flatMap(([text, sec]) => testCasesFor(withRounding(text), sec, store)),
       };
     });
-    const asked = tests.flatMap(({ promql_expr_test: each }) => each).length;
+    const caseCount = tests.flatMap(({ promql_expr_test: each }) => each).length;
     const file = join(temporaryFolder(), 'tests.yml');
-    // JSON has no word for what is no number.
+    // JSON cannot represent NaN or Infinity, so they are written as placeholders and then replaced with YAML
+    // literals.
     const text = JSON.stringify({ evaluation_interval: '1s', tests }, (_key, each) =>
       typeof each === 'number' && !Number.isFinite(each) ? `<${each}>` : each,
     );
@@ -73,6 +80,6 @@ it.skipIf(!hasPromtool)(
       tests.flatMap(({ promql_expr_test: each }) => each).filter(({ exp_samples: all }) => all.length > 0)
         .length,
     ).toBeGreaterThan(CASES / 3);
-    expect(asked).toBeGreaterThan(CASES / 2);
+    expect(caseCount).toBeGreaterThan(CASES / 2);
   },
 );

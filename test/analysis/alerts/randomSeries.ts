@@ -1,4 +1,7 @@
-/** Random series and expressions, as Prometheus' own tool and we read them. */
+/**
+ * fast-check arbitraries for series and PromQL expressions, with converters for promtool and for our series
+ * store.
+ */
 import fc from 'fast-check';
 import { type Labels, NAME } from '../../../src/analysis/alerts/promql/labels.ts';
 import { Store } from '../../../src/analysis/alerts/promql/store.ts';
@@ -30,7 +33,9 @@ export const stock = fc.uniqueArray(series, {
 
 const range = fc.constantFrom('30s', '1m', '2m5s', '5m');
 const matchers = fc.constantFrom('', '', '{x="1"}', '{x!="1"}', '{y=~"p|z"}', '{x!~"[12]"}', '{z=""}');
-const selector = fc.tuple(fc.constantFrom('a', 'b'), matchers).map(([name, those]) => name + those);
+const selector = fc
+  .tuple(fc.constantFrom('a', 'b'), matchers)
+  .map(([name, matcherText]) => name + matcherText);
 const offset = fc.constantFrom('', '', '', ' offset 1m', ' offset 20s');
 const instant = fc.tuple(selector, offset).map((parts) => parts.join(''));
 const OVER_TIME = ['avg', 'min', 'max', 'sum', 'count', 'last', 'present', 'stddev'].map(
@@ -55,7 +60,7 @@ export const { vector } = fc.letrec<{ vector: string }>((tie) => ({
     { maxDepth: 3, depthSize: 'small' },
     instant,
     ranged,
-    // Without brackets: who comes first is the grammar's to say.
+    // No parentheses, to test operator precedence.
     fc
       .tuple(instant, fc.constantFrom('+', '- 2 *', '/ -', '^', 'and', '> 1 or', '* -1 ^ 2 -'), instant)
       .map((parts) => parts.join(' ')),
@@ -89,10 +94,10 @@ export const { vector } = fc.letrec<{ vector: string }>((tie) => ({
 export function stored(all: readonly Drawn[]): Store {
   const store = new Store();
   for (const { name, x, y, values } of all) {
-    values.forEach((text, place) => {
+    values.forEach((text, index) => {
       if (text === '_') return;
       const labels = { [NAME]: name, x, y };
-      store.append(labels, text === 'stale' ? null : Number(text), place * STEP_SEC * 1000);
+      store.append(labels, text === 'stale' ? null : Number(text), index * STEP_SEC * 1000);
     });
   }
   return store;
@@ -103,7 +108,7 @@ export function labelText({ [NAME]: name = '', ...labels }: Labels): string {
   return `${name}{${pairs.map(([label, text]) => `${label}="${text}"`).join(',')}}`;
 }
 
-/** For `input_series` of a test. */
+/** Converts series to the `input_series` of a promtool test. */
 export function inputOf(all: readonly Drawn[]): unknown[] {
   return all.map(({ name, x, y, values }) => ({
     series: labelText({ [NAME]: name, x, y }),

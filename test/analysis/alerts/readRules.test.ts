@@ -7,8 +7,8 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function read(...rules: readonly string[]) {
   const folder = temporaryFolder();
-  const paths = rules.map((rule, place) => {
-    const path = join(folder, `${place}.yml`);
+  const paths = rules.map((rule, index) => {
+    const path = join(folder, `${index}.yml`);
     writeFileSync(path, `groups:\n  - name: a\n    rules:\n      - { ${rule} }\n`);
     return path;
   });
@@ -28,7 +28,7 @@ describe('rule files', () => {
     ["record: down, expr: 'redis_up == 0', for: 1m", 'a recording rule has no for'],
     ["record: down, alert: Down, expr: 'redis_up == 0'", 'a rule is an alert, or it records'],
     ["alert: Down, expression: 'redis_up == 0'", 'Prometheus knows no expression here'],
-  ])('%s is refused', (rule, message) => {
+  ])('%s is rejected', (rule, message) => {
     expect(() => read(rule)).toThrow(message);
   });
 
@@ -36,7 +36,7 @@ describe('rule files', () => {
     `${down}, annotations: { a: '{{ if gt $value 1.0 }}{{ printf "%.1f}}" $value }}{{ else if true }}b{{ end }}' }`,
     `${down}, annotations: { a: '{{ range $i, $e := query "up" }}{{ $e.Labels.job | toUpper }}{{ end }}' }`,
     `${down}, labels: { severity: '{{ with .Labels.job }}{{ . }}{{ end }}' }, keep_firing_for: 5m`,
-  ])('%s is taken', (rule) => {
+  ])('%s is accepted', (rule) => {
     expect(read(rule)).toMatchObject({ problems: [], book: { unjudged: [] } });
   });
 
@@ -48,13 +48,13 @@ describe('rule files', () => {
       'the Redis exporter has no redis_conected_slaves: did you mean redis_connected_slaves?',
     ],
     ['node_load1 > 4', 'node_load1 is not simulated'],
-  ])('%s is not judged, and it is said why', (expr, why) => {
+  ])('%s is skipped with a reason', (expr, why) => {
     const { book, problems } = read(`alert: A, expr: '${expr}'`, down);
     expect(book.unjudged).toEqual([{ name: 'A', why: expect.stringContaining(why) }]);
     expect(problems).toEqual([expect.stringContaining(why)]);
   });
 
-  it('what one file records, the alerts of another may ask for', () => {
+  it('an alert may use a metric that another file records', () => {
     const { book } = read(
       "alert: A, expr: 'redis:down > 0'",
       "record: 'redis:down', expr: 'count(redis_up == 0)'",

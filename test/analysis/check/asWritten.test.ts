@@ -1,4 +1,7 @@
-/** Findings speak of the files as their owner has them: of the line that was written, in the words that the version knows. */
+/**
+ * Tests that findings refer to the user's own files: the line as written, and the directive names that the
+ * Redis version knows.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,24 +10,24 @@ import { inspect } from '../../../src/analysis/check/inspect.ts';
 import type { Finding } from '../../../src/input/lint/find.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
-function found(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
+function findingFor(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
   return findingsOf(inspect(writeFiles(files), {})).findings.find((finding) => finding.rule.id === rule);
 }
 
-test('Redis 3.2 is told of min-slaves-to-write, as it refuses min-replicas-to-write', () => {
+test('suggests min-slaves-to-write for Redis 3.2, which rejects min-replicas-to-write', () => {
   const compose = (tag: string) => ({
     'compose.yaml': `services:
   master: { image: "redis:${tag}" }
   replica: { image: "redis:${tag}", command: redis-server --slaveof master 6379 }
 `,
   });
-  const { message, mend } = found(compose('3.2'), 'no-write-fence')!;
+  const { message, mend } = findingFor(compose('3.2'), 'no-write-fence')!;
   expect(message).toContain('as nothing sets min-slaves-to-write');
   expect(mend).toBe('min-slaves-to-write 1 and min-slaves-max-lag 3, on all nodes');
-  expect(found(compose('5.0'), 'no-write-fence')!.mend).toContain('min-replicas-to-write 1');
+  expect(findingFor(compose('5.0'), 'no-write-fence')!.mend).toContain('min-replicas-to-write 1');
 });
 
-test('a line that a script has filled in is found where it stands, not in the comment above', () => {
+test('locates a line filled in by a script at its template line, not at the comment above', () => {
   const files = {
     'compose.yaml': `services:
   master: { image: "redis:7.2" }
@@ -37,10 +40,10 @@ test('a line that a script has filled in is found where it stands, not in the co
     's1/sentinel.conf':
       'sentinel resolve-hostnames yes\n# sentinel monitor <name> <ip> <port> <quorum>\nsentinel monitor @NAME @HOST @PORT @QUORUM\n',
   };
-  expect(found(files, 'quorum-unreachable')!.at).toMatchObject({ line: 3, column: 1 });
+  expect(findingFor(files, 'quorum-unreachable')!.at).toMatchObject({ line: 3, column: 1 });
 });
 
-test('a mounted path that names this folder in another place: its file is read all the same', () => {
+test('reads the config file of a mount that names the project folder under another absolute path', () => {
   const folder = writeFiles({ 'shop/redis.conf': 'requirepass secret\n' });
   writeFileSync(
     join(folder, 'shop/compose.yaml'),

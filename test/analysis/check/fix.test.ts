@@ -1,4 +1,4 @@
-/** What `--fix` writes where a value stands in a compose file: that value, and nothing else. */
+/** Tests that `--fix` changes only the value when a setting is in a Compose file. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,11 +7,11 @@ import { mended } from '../../../src/analysis/check/fix.ts';
 import { inspect } from '../../../src/analysis/check/inspect.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
-function fixed(text: string): readonly string[] {
+function fixedLines(text: string): readonly string[] {
   const folder = writeFiles({ 'compose.yaml': text });
   const [file] = mended(findingsOf(inspect(folder, {})).findings);
   const old = readFileSync(join(folder, 'compose.yaml'), 'utf8').split('\n');
-  return (file?.text ?? text).split('\n').filter((line, place) => line !== old[place]);
+  return (file?.text ?? text).split('\n').filter((line, index) => line !== old[index]);
 }
 
 const SERVERS = `services:
@@ -30,8 +30,8 @@ const sentinel = (variables: string) => `${SERVERS}  sentinel:
       REDIS_SENTINEL_QUORUM: 1
 ${variables}`;
 
-test('master, replica, 1 Sentinel of bitnami: variables get other values, comments and quotes stay', () => {
-  const lines = fixed(
+test('changes the variables of a Bitnami Sentinel and keeps comments and quotes', () => {
+  const lines = fixedLines(
     sentinel(`      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: "60000" # slow
       REDIS_SENTINEL_FAILOVER_TIMEOUT: 180000
 `),
@@ -42,8 +42,8 @@ test('master, replica, 1 Sentinel of bitnami: variables get other values, commen
   ]);
 });
 
-test('master, replica, 1 Sentinel of bitnami: arguments get other values, in a list and in a text', () => {
-  const lines = fixed(
+test('changes command arguments in both list and string form', () => {
+  const lines = fixedLines(
     sentinel(`      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: 5000
       REDIS_SENTINEL_FAILOVER_TIMEOUT: 20000
 `),
@@ -54,8 +54,8 @@ test('master, replica, 1 Sentinel of bitnami: arguments get other values, in a l
   ]);
 });
 
-test('master, replica, 1 Sentinel of bitnami: a default that stands nowhere is not written', () => {
-  const lines = fixed(`${SERVERS}  sentinel:
+test('does not add a variable for a Bitnami default that is not in the file', () => {
+  const lines = fixedLines(`${SERVERS}  sentinel:
     image: bitnami/redis-sentinel:7.2
     environment: [REDIS_MASTER_HOST=master, REDIS_SENTINEL_QUORUM=1]
 `);

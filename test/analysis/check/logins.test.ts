@@ -1,18 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/input/load/load.ts';
 
-const ALL = '~* &* +@all';
-const WATCHES = '+ping +info +subscribe +publish +multi +exec +slaveof +config|rewrite +client|kill';
+const ALL_PERMISSIONS = '~* &* +@all';
+const SENTINEL_PERMISSIONS =
+  '+ping +info +subscribe +publish +multi +exec +slaveof +config|rewrite +client|kill';
 
-interface Plan {
+interface ExtraLines {
   readonly r1?: readonly string[];
   readonly r2?: readonly string[];
   readonly s1?: readonly string[];
   readonly s2?: readonly string[];
 }
 
-/** The warnings about 1 master, 1 replica and 2 sentinels, with the lines at which they stand. */
-function warnings({ r1 = [], r2 = [], s1 = [], s2 = [] }: Plan): string[] {
+/** Returns the warnings for 1 master, 1 replica and 2 Sentinels, each prefixed with its source line. */
+function warnings({ r1 = [], r2 = [], s1 = [], s2 = [] }: ExtraLines): string[] {
   const monitor = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 2'];
   const topology = {
     redis: { r1, r2: ['replicaof r1 6379', ...r2] },
@@ -24,28 +25,38 @@ function warnings({ r1 = [], r2 = [], s1 = [], s2 = [] }: Plan): string[] {
   return notes.map(({ at, message }) => `${lines[at.line - 1]!.trim().replace(/,$/, '')} → ${message}`);
 }
 
-const AS_S = ['sentinel auth-user m s', 'sentinel auth-pass m pw'];
+const LOGIN_AS_S = ['sentinel auth-user m s', 'sentinel auth-pass m pw'];
 
-describe('users that suffice', () => {
-  test('are no news', () => {
+describe('valid credentials', () => {
+  test('ACL users with sufficient permissions cause no warning', () => {
     const redis = ['user default off', 'user c on >pw +psync +replconf +ping'];
-    const server = [...redis, `user s on >pw allchannels ${WATCHES}`, 'masteruser c', 'masterauth pw'];
-    expect(warnings({ r1: server, r2: server, s1: AS_S, s2: AS_S })).toEqual([]);
+    const server = [
+      ...redis,
+      `user s on >pw allchannels ${SENTINEL_PERMISSIONS}`,
+      'masteruser c',
+      'masterauth pw',
+    ];
+    expect(warnings({ r1: server, r2: server, s1: LOGIN_AS_S, s2: LOGIN_AS_S })).toEqual([]);
   });
 
-  test('a password for all', () => {
+  test('one shared password causes no warning', () => {
     const server = ['requirepass pw', 'masterauth pw'];
     const sentinel = ['sentinel auth-pass m pw', 'requirepass other'];
     expect(warnings({ r1: server, r2: server, s1: sentinel, s2: sentinel })).toEqual([]);
   });
 });
 
-describe('who cannot log in', () => {
-  const named = ['user default off', `user all on >pw ${ALL}`, 'masteruser all', 'masterauth pw'];
+describe('failed logins', () => {
+  const withNamedUser = [
+    'user default off',
+    `user all on >pw ${ALL_PERMISSIONS}`,
+    'masteruser all',
+    'masterauth pw',
+  ];
   const ok = ['sentinel auth-user m all', 'sentinel auth-pass m pw'];
 
-  test('a sentinel without credentials, told at its monitor line', () => {
-    expect(warnings({ r1: named, r2: named, s1: ok })).toEqual([
+  test('a Sentinel without credentials is reported at its monitor line', () => {
+    expect(warnings({ r1: withNamedUser, r2: withNamedUser, s1: ok })).toEqual([
       '"sentinel monitor m r1 6379 2" → r1 asks for a password, and s2 has no auth-pass: it takes the master for dead (missing-auth-pass)',
     ]);
   });
@@ -55,11 +66,11 @@ describe('who cannot log in', () => {
     [['sentinel auth-user m x', 'sentinel auth-pass m pw'], 's2 logs in as x, whom r1 does not know'],
     [['sentinel auth-user m all', 'sentinel auth-pass m x'], 's2 has another auth-pass than r1 asks for'],
     [['sentinel auth-user m all'], 's2 has no auth-pass'],
-  ])('a sentinel with %j', (s2, why) => {
-    expect(warnings({ r1: named, r2: named, s1: ok, s2 }).join()).toContain(why);
+  ])('a Sentinel with %j is reported with the reason', (s2, why) => {
+    expect(warnings({ r1: withNamedUser, r2: withNamedUser, s1: ok, s2 }).join()).toContain(why);
   });
 
-  test('a replica with the wrong password; one that has a password where none is asked for', () => {
+  test('a replica with a wrong or unneeded masterauth is reported', () => {
     const sentinel = ['sentinel auth-pass m pw'];
     const r1 = ['requirepass pw', 'masterauth pw'];
     const both = { r1, s1: sentinel, s2: sentinel };
@@ -71,7 +82,7 @@ describe('who cannot log in', () => {
     ]);
   });
 
-  test('sentinels at each other', () => {
+  test('Sentinels that cannot log in to each other are reported', () => {
     expect(warnings({ s1: ['requirepass a'] })).toEqual([
       '"s2": [ → s2 cannot log in at s1: it takes that one for dead, and gets no votes there (passwords-differ)',
     ]);
@@ -80,31 +91,33 @@ describe('who cannot log in', () => {
   });
 });
 
-describe('who may not do enough, told at the line of the user', () => {
-  const redis = (copy: string, watch: string) => [
+describe('missing ACL permissions, reported at the user line', () => {
+  const redis = (replicaRules: string, sentinelRules: string) => [
     'user default off',
-    `user c on >pw ${copy}`,
-    `user s on >pw ${watch}`,
+    `user c on >pw ${replicaRules}`,
+    `user s on >pw ${sentinelRules}`,
     'masteruser c',
     'masterauth pw',
   ];
 
-  test('a sentinel that may not rewrite the configuration', () => {
-    const server = redis('+psync +replconf', `allchannels ${WATCHES} -config`);
-    const [first] = warnings({ r1: server, r2: server, s1: AS_S, s2: AS_S });
+  test('a Sentinel that may not run CONFIG REWRITE never promotes a replica', () => {
+    const server = redis('+psync +replconf', `allchannels ${SENTINEL_PERMISSIONS} -config`);
+    const [first] = warnings({ r1: server, r2: server, s1: LOGIN_AS_S, s2: LOGIN_AS_S });
     expect(first).toBe(
-      `"user s on >pw allchannels ${WATCHES} -config" → Sentinels log in at r1 as s, who may not do all that they need: they never promote anybody (command-renamed)`,
+      `"user s on >pw allchannels ${SENTINEL_PERMISSIONS} -config" → Sentinels log in at r1 as s, who may not do all that they need: they never promote anybody (command-renamed)`,
     );
   });
 
-  test('a sentinel without the hello channel', () => {
-    const server = redis('+psync +replconf', WATCHES);
-    expect(warnings({ r1: server, r2: server, s1: AS_S, s2: AS_S })[0]).toContain('do not find each other');
+  test('Sentinels without the hello channel do not discover each other', () => {
+    const server = redis('+psync +replconf', SENTINEL_PERMISSIONS);
+    expect(warnings({ r1: server, r2: server, s1: LOGIN_AS_S, s2: LOGIN_AS_S })[0]).toContain(
+      'do not find each other',
+    );
   });
 
-  test('a replica without psync', () => {
-    const server = redis('+ping', `allchannels ${WATCHES}`);
-    const [first] = warnings({ r1: server, r2: server, s1: AS_S, s2: AS_S });
+  test('a replica that may not run PSYNC gets no data', () => {
+    const server = redis('+ping', `allchannels ${SENTINEL_PERMISSIONS}`);
+    const [first] = warnings({ r1: server, r2: server, s1: LOGIN_AS_S, s2: LOGIN_AS_S });
     expect(first).toMatch(/^"user c .*Replicas log in at r1 as c.*they never have any data/);
   });
 });

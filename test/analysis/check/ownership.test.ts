@@ -1,4 +1,4 @@
-/** Whether Redis may write its configuration file hangs on what a build does to the folder. */
+/** Tests how chmod and chown in a Dockerfile decide whether Redis may rewrite its config file. */
 import { expect, test } from 'vitest';
 import { inspect } from '../../../src/analysis/check/inspect.ts';
 import { rolesNotKept } from '../../../src/input/lint/rules/rolesNotKept.ts';
@@ -34,6 +34,6 @@ test.each([
   ['RUN chmod -R 777 /conf', 0],
   ['RUN chmod -R a+rwX /conf', 0],
   ['RUN chown -R redis /conf', 0],
-])('after "%s" so many replicas forget their promotion: %i', (step, count) => {
+])('after "%s", roles-not-kept has %i finding(s)', (step, count) => {
   expect(messagesAfter(step)).toHaveLength(count);
 });

@@ -1,4 +1,7 @@
-/** Each rule applies where it should, and not to what is nearly the same; a deployment that is right is no news. */
+/**
+ * Tests that each lint rule fires where it should and not on near misses, and that a correct deployment has
+ * no findings.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { withTable } from '../../../scripts/check/table.ts';
@@ -14,29 +17,32 @@ function rulesFor(changes: readonly string[]): readonly string[] {
   return findings.map(({ rule }) => rule.id);
 }
 
-test('1 master, 2 replicas, 3 sentinels, as they should be: silence', () => {
+test('a correct deployment with 1 master, 2 replicas and 3 Sentinels has no findings', () => {
   expect(rulesFor([])).toEqual([]);
 });
 
-/** And a figure behind it. */
-const beginning = (text: string) => new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\b.*\\d`);
+/** Matches a text that starts with `text` and contains a number later on. */
+const startsWithThenNumber = (text: string) =>
+  new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\b.*\\d`);
 
-test('every rule shows what a run says of it, or tells why none does', () => {
-  const silent = RULES.filter(({ id }) => TABLE.rules[id]!.played === undefined);
-  expect(silent).toEqual(RULES.filter((rule) => 'unplayed' in rule));
+test('every rule has a simulated cost or a reason for having none', () => {
+  const withoutCost = RULES.filter(({ id }) => TABLE.rules[id]!.played === undefined);
+  expect(withoutCost).toEqual(RULES.filter((rule) => 'unplayed' in rule));
 });
 
-test('every rule has a row', () => {
+test('every rule has a row in rules.yaml', () => {
   expect(Object.keys(TABLE.rules).sort()).toEqual(RULES.map(({ id }) => id).sort());
 });
 
 describe.each(Object.entries(TABLE.rules))('%s', (id, { yes, no, played }) => {
   test(`applies: ${yes.join('; ')}`, () => {
     const { findings } = findingsOf(inspect(writeFiles(withChanges(yes)), {}));
-    const own = findings.filter(({ rule }) => rule.id === id);
-    expect(own).not.toEqual([]);
-    const figures = own.flatMap((finding) => finding.played?.text ?? []);
-    expect(figures[0]).toEqual(played === undefined ? undefined : expect.stringMatching(beginning(played)));
+    const matching = findings.filter(({ rule }) => rule.id === id);
+    expect(matching).not.toEqual([]);
+    const costTexts = matching.flatMap((finding) => finding.played?.text ?? []);
+    expect(costTexts[0]).toEqual(
+      played === undefined ? undefined : expect.stringMatching(startsWithThenNumber(played)),
+    );
   });
 
   test(`does not apply: ${no.join('; ')}`, () => {
@@ -50,7 +56,7 @@ test.each(
   expect(rulesFor(also)).toContain(id);
 });
 
-test('of Sentinels whose files are not there nobody says what they watch', () => {
+test('Sentinels with a missing config file cause does-not-start, but not master-not-found', () => {
   const rules = rulesFor([
     'compose.yaml: redis-sentinel /data/sentinel.conf → redis-sentinel /data/gone.conf',
   ]);
@@ -58,7 +64,7 @@ test('of Sentinels whose files are not there nobody says what they watch', () =>
   expect(rules).not.toContain('master-not-found');
 });
 
-test('a swarm has several machines, and starts again what has crashed', () => {
+test('a Docker Swarm counts as several machines with automatic restarts', () => {
   const rules = rulesFor([
     'compose.yaml: one-machine: the → memory-limit: the',
     'compose.yaml: ./r2:/data → ./r3:/data',
@@ -69,19 +75,19 @@ test('a swarm has several machines, and starts again what has crashed', () => {
   expect(rules).not.toContain('no-restart-policy');
 });
 
-test('what several services are given in vain is said once', () => {
-  const given = (name: string) =>
+test('an unused variable on several services is reported once', () => {
+  const addUnusedVariable = (name: string) =>
     `compose.yaml: volumes: ["./${name}:/data"] → volumes: ["./${name}:/data"] ¶ environment: { QUORUM: 3 }`;
-  expect(rulesFor([given('s1'), given('s2')])).toEqual(['setting-without-effect']);
+  expect(rulesFor([addUnusedVariable('s1'), addUnusedVariable('s2')])).toEqual(['setting-without-effect']);
 });
 
-test('the sources of rules are rules of the protocol that there are', () => {
-  const known = readFileSync('docs/rules.md', 'utf8');
-  const named = RULES.flatMap(({ source }) => source.match(/\b[SR]-[A-Z]+-\d+\b/g) ?? []);
-  expect(named.filter((id) => !known.includes(`**${id}**`))).toEqual([]);
+test('rule ids cited as sources exist in docs/rules.md', () => {
+  const rulesDoc = readFileSync('docs/rules.md', 'utf8');
+  const citedIds = RULES.flatMap(({ source }) => source.match(/\b[SR]-[A-Z]+-\d+\b/g) ?? []);
+  expect(citedIds.filter((id) => !rulesDoc.includes(`**${id}**`))).toEqual([]);
 });
 
-test('docs/check.md has the table of the rules', () => {
+test('the rule table in docs/check.md is up to date', () => {
   const page = readFileSync('docs/check.md', 'utf8');
   expect(page, 'npx tsx scripts/check.ts renews it').toBe(withTable(page));
 });

@@ -1,4 +1,4 @@
-/** The run behind a figure can be played again, and shows the same. */
+/** Tests that a run saved by `check --save` reproduces the cost of its finding. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,8 +11,8 @@ import { saveRuns } from '../../../src/ui/cli/savedRuns.ts';
 import { writeFiles } from '../../support/workspace.ts';
 import { TABLE, withChanges } from './table.ts';
 
-/** In each of them the deployment is another one than the files say. */
-const CHANGED = [
+/** Rules whose simulation uses a modified version of the deployment in the files. */
+const RULES_WITH_MODIFIED_DEPLOYMENT = [
   'bad-directive',
   'tls-one-sided',
   'data-folder-shared',
@@ -23,18 +23,21 @@ const CHANGED = [
   'client-defaults',
 ];
 
-test.each(CHANGED)('%s: the saved scenario has the figures of the finding', (id) => {
-  const folder = writeFiles(withChanges(TABLE.rules[id]!.yes));
-  const { findings } = findingsOf(inspect(folder, {}));
-  const { played } = findings.find(({ rule }) => rule.id === id)!;
-  saveRuns(findings, folder);
-  const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
-  const [client] = document.clients;
-  if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
-  else expect(Math.round(downtimeMs([client!]))).toBe(played!.withoutWritesMs);
-});
+test.each(RULES_WITH_MODIFIED_DEPLOYMENT)(
+  '%s: the saved scenario reproduces the cost of the finding',
+  (id) => {
+    const folder = writeFiles(withChanges(TABLE.rules[id]!.yes));
+    const { findings } = findingsOf(inspect(folder, {}));
+    const { played } = findings.find(({ rule }) => rule.id === id)!;
+    saveRuns(findings, folder);
+    const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
+    const [client] = document.clients;
+    if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
+    else expect(Math.round(downtimeMs([client!]))).toBe(played!.withoutWritesMs);
+  },
+);
 
-test('a run behind two findings is saved once, and no password with it', () => {
+test('a run shared by two findings is saved once, without passwords', () => {
   const folder = writeFiles(
     withChanges([
       'compose.yaml: allow: → promise: 5s ¶ allow:',
@@ -45,8 +48,8 @@ test('a run behind two findings is saved once, and no password with it', () => {
     ]),
   );
   const { findings } = findingsOf(inspect(folder, {}));
-  const shown = findings.filter(({ played }) => played !== undefined).map(({ rule }) => rule.id);
-  expect(shown).toEqual(['slower-than-promised', 'slow-detection']);
+  const simulatedIds = findings.filter(({ played }) => played !== undefined).map(({ rule }) => rule.id);
+  expect(simulatedIds).toEqual(['slower-than-promised', 'slow-detection']);
   const file = join(folder, 'slower-than-promised.yaml');
   expect(saveRuns(findings, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
   expect(readFileSync(file, 'utf8')).not.toContain('hunter2');

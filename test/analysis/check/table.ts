@@ -1,4 +1,7 @@
-/** The table of rules.yaml: a deployment that is right, and changes of its files. */
+/**
+ * Loads rules.yaml: a correct deployment and, for each lint rule, file changes that do (`yes`) and do not
+ * (`no`) trigger it.
+ */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 
@@ -6,10 +9,10 @@ type Files = Readonly<Record<string, string>>;
 
 interface Row {
   readonly yes: readonly string[];
-  /** Another case of it. */
+  /** A second set of changes that triggers the rule. */
   readonly also?: readonly string[];
   readonly no: readonly string[];
-  /** How the text begins that has the figure. */
+  /** Expected start of the description of the simulated cost. */
   readonly played?: string;
 }
 
@@ -20,15 +23,17 @@ interface Table {
 
 export const TABLE: Table = parse(readFileSync('test/analysis/check/rules.yaml', 'utf8'));
 
-/** `a/*.conf` */
-function fits(pattern: string, name: string): boolean {
+/** Whether a file name matches a glob such as `a/*.conf`. */
+function matchesGlob(pattern: string, name: string): boolean {
   return new RegExp(`^${pattern.replace(/\./g, '\\.').replace(/\*/g, '[^/]*').replace(/\?/g, '[^/]')}$`).test(
     name,
   );
 }
 
-/** `a ¶ b`: two lines, as far in as the one that they replace. */
-function inLines(text: string, before: string, after: string): string {
+/**
+ * Replaces text in every line. In `after`, `a ¶ b` stands for two lines with the indentation of the original.
+ */
+function replaceInLines(text: string, before: string, after: string): string {
   return text
     .split('\n')
     .map((line) => {
@@ -38,20 +43,20 @@ function inLines(text: string, before: string, after: string): string {
     .join('\n');
 }
 
-function changed(text: string, change: string): string {
+function applyChange(text: string, change: string): string {
   if (change.startsWith('+ ')) return `${text}${change.slice(2)}\n`;
   if (change.startsWith('- ')) return text.replace(`${change.slice(2)}\n`, '');
   const [before, after] = change.split(' → ') as [string, string];
-  return inLines(text, before, after);
+  return replaceInLines(text, before, after);
 }
 
-/** The files with the changes made, in their order. */
+/** Returns the deployment's files with the changes applied in order. */
 export function withChanges(changes: readonly string[]): Files {
   const files = { ...TABLE.files };
   for (const line of changes) {
     const at = line.indexOf(': ');
     for (const name of Object.keys(files)) {
-      if (fits(line.slice(0, at), name)) files[name] = changed(files[name]!, line.slice(at + 2));
+      if (matchesGlob(line.slice(0, at), name)) files[name] = applyChange(files[name]!, line.slice(at + 2));
     }
   }
   return files;

@@ -1,6 +1,7 @@
 /**
- * The Redis exporter as a process of the simulated world: asked by Prometheus again and again, it connects to its node each time and
- * asks as the real one does. So it meets the same network, passwords and busy servers as any client.
+ * The Redis exporter as a simulated process. On every Prometheus scrape it connects to its node and sends the
+ * same commands as the real exporter, so network faults, passwords and busy servers affect it like any other
+ * client.
  */
 import { authenticate } from '../../../../models/client/authenticate.ts';
 import type { Reply } from '../../../../models/commands.ts';
@@ -12,19 +13,19 @@ import { type AboutMaster, type Questions, requestsOf } from './questions.ts';
 export interface ExporterSpec {
   readonly host: string;
   readonly port: number;
-  /** Null: the default one. */
+  /** ACL user. Null for the default user. */
   readonly user: string | null;
   readonly password: string | null;
   readonly isSentinel: boolean;
-  readonly questions: Questions;
+  readonly queries: Questions;
   readonly everyUs: number;
-  /** Prometheus waits no longer. */
+  /** Prometheus' scrape timeout. */
   readonly timeoutUs: number;
-  /** Before the first scrape. */
+  /** Delay from the start of the exporter to its first scrape. */
   readonly firstUs: number;
 }
 
-/** What a Sentinel says of one of its masters; left out: it was not asked. */
+/** A Sentinel's replies about one monitored master. `answers` omits subcommands that were not sent. */
 export interface AskedMaster {
   readonly master: Reply;
   readonly answers: Partial<Record<AboutMaster, Reply>>;
@@ -33,87 +34,106 @@ export interface AskedMaster {
 export interface Scrape {
   readonly startedUs: number;
   readonly endedUs: number;
-  /** `silent`: Prometheus gave up, and knows nothing; `unreachable`: the exporter has answered that its node did not. */
+  /**
+   * `silent`: the scrape timed out, so Prometheus got no metrics. `unreachable`: the exporter reported that
+   * its node is down.
+   */
   readonly outcome: 'answered' | 'unreachable' | 'silent';
   readonly info: string;
-  /** What else a server was asked, in the order of `requestsOf`. */
+  /** A Redis server's replies to the commands after INFO, in the order of {@link requestsOf}. */
   readonly others: readonly Reply[];
   readonly masters: readonly AskedMaster[];
 }
 
-interface Attempt {
+interface PendingScrape {
   readonly startedUs: number;
   readonly connection: ConnectionId;
   isConnected: boolean;
   skipReplies: number;
-  awaited: number;
+  expectedReplies: number;
   readonly replies: Reply[];
 }
 
 export interface ExporterState {
   readonly spec: ExporterSpec;
   readonly scrapes: Scrape[];
-  attempt: Attempt | null;
+  attempt: PendingScrape | null;
   nextUs: number;
 }
 
-/** The exporter's own patience, for a connection and for each reply; where it cannot log in it begins once more. */
-const PATIENCE_US = 15_000_000;
+/**
+ * The exporter's own timeout for connecting and for each reply. If connecting or logging in times out, the
+ * exporter tries once more.
+ */
+const EXPORTER_TIMEOUT_US = 15_000_000;
 
-function textOf(reply: Reply | undefined): string {
+function replyText(reply: Reply | undefined): string {
   if (reply?.kind === 'info') return renderInfo(reply.info, reply.sections);
   return reply?.kind === 'bulk' ? (reply.text ?? '') : '';
 }
 
-function begin(state: ExporterState, host: Host): void {
+function startScrape(state: ExporterState, host: Host): void {
   const { spec } = state;
   const startedUs = host.nowUs;
   state.nextUs += spec.everyUs;
   const address = host.resolve(spec.host);
   if (address === null) {
-    note(state, startedUs, host.nowUs, 'unreachable');
+    recordFailedScrape(state, startedUs, host.nowUs, 'unreachable');
     return;
   }
   const connection = host.connect(address, spec.port);
   const skipReplies = authenticate(host, connection, spec.password, spec.user);
-  const asked = requestsOf(spec.questions, spec.isSentinel);
-  for (const request of asked) host.send(connection, request);
+  const requests = requestsOf(spec.queries, spec.isSentinel);
+  for (const request of requests) host.send(connection, request);
   state.attempt = {
-    ...{ startedUs, connection, skipReplies, awaited: asked.length },
+    ...{ startedUs, connection, skipReplies, expectedReplies: requests.length },
     isConnected: false,
     replies: [],
   };
 }
 
-function note(state: ExporterState, startedUs: number, endedUs: number, outcome: Scrape['outcome']): void {
+function recordFailedScrape(
+  state: ExporterState,
+  startedUs: number,
+  endedUs: number,
+  outcome: Scrape['outcome'],
+): void {
   state.scrapes.push({ startedUs, endedUs, outcome, info: '', others: [], masters: [] });
 }
 
-function fail(state: ExporterState, host: Host, outcome: Scrape['outcome']): void {
+function failScrape(state: ExporterState, host: Host, outcome: Scrape['outcome']): void {
   const { startedUs, connection } = state.attempt!;
   state.attempt = null;
-  note(state, startedUs, host.nowUs, outcome);
+  recordFailedScrape(state, startedUs, host.nowUs, outcome);
   host.abandon(connection);
 }
 
-function mastersIn(answers: readonly Reply[], { aboutMasters }: Questions): AskedMaster[] {
+function groupRepliesByMaster(answers: readonly Reply[], { masterSubcommands }: Questions): AskedMaster[] {
   const [listed, ...replies] = answers;
   const masters = listed?.kind === 'array' ? (listed.items ?? []) : [];
-  return masters.map((master, place) => ({
+  return masters.map((master, index) => ({
     master,
     answers: Object.fromEntries(
-      aboutMasters.map((word, each) => [word, replies[place * aboutMasters.length + each]!]),
+      masterSubcommands.map((subcommand, offset) => [
+        subcommand,
+        replies[index * masterSubcommands.length + offset]!,
+      ]),
     ),
   }));
 }
 
-function askAboutMasters(attempt: Attempt, { aboutMasters }: Questions, host: Host, reply: Reply): void {
+function queryMasters(
+  attempt: PendingScrape,
+  { masterSubcommands }: Questions,
+  host: Host,
+  reply: Reply,
+): void {
   if (reply.kind !== 'array') return;
   for (const master of reply.items ?? []) {
     const name = wordBehind(master, 'name');
-    for (const word of aboutMasters) {
-      host.send(attempt.connection, { kind: 'SENTINEL', words: [word, name] });
-      attempt.awaited++;
+    for (const subcommand of masterSubcommands) {
+      host.send(attempt.connection, { kind: 'SENTINEL', words: [subcommand, name] });
+      attempt.expectedReplies++;
     }
   }
 }
@@ -122,18 +142,18 @@ function receive(state: ExporterState, host: Host, reply: Reply): void {
   const attempt = state.attempt!;
   if (attempt.skipReplies > 0) {
     attempt.skipReplies--;
-    if (reply.kind === 'error') fail(state, host, 'unreachable');
+    if (reply.kind === 'error') failScrape(state, host, 'unreachable');
     return;
   }
   const { replies, connection, startedUs } = attempt;
-  const { isSentinel, questions } = state.spec;
+  const { isSentinel, queries } = state.spec;
   replies.push(reply);
   if (replies.length === 1 && reply.kind === 'error') {
-    fail(state, host, 'unreachable');
+    failScrape(state, host, 'unreachable');
     return;
   }
-  if (replies.length === 2 && isSentinel) askAboutMasters(attempt, questions, host, reply);
-  if (replies.length < attempt.awaited) return;
+  if (replies.length === 2 && isSentinel) queryMasters(attempt, queries, host, reply);
+  if (replies.length < attempt.expectedReplies) return;
   state.attempt = null;
   host.close(connection);
   const [info, ...others] = replies;
@@ -141,21 +161,24 @@ function receive(state: ExporterState, host: Host, reply: Reply): void {
     startedUs,
     endedUs: host.nowUs,
     outcome: 'answered',
-    info: textOf(info),
+    info: replyText(info),
     others: isSentinel ? [] : others,
-    masters: isSentinel ? mastersIn(others, questions) : [],
+    masters: isSentinel ? groupRepliesByMaster(others, queries) : [],
   });
 }
 
-/** When somebody gives up, and whether it is the exporter: then Prometheus is told that the node does not answer. */
-function endOf({ startedUs, isConnected }: Attempt, { timeoutUs, password }: ExporterSpec) {
+/**
+ * Returns when a pending scrape times out, and whether the exporter's timeout expires before that of
+ * Prometheus. In that case the exporter reports the node as down.
+ */
+function deadlineOf({ startedUs, isConnected }: PendingScrape, { timeoutUs, password }: ExporterSpec) {
   const tries = isConnected && password === null ? 1 : 2;
-  const isExporter = tries * PATIENCE_US < timeoutUs;
-  return { atUs: startedUs + (isExporter ? tries * PATIENCE_US : timeoutUs), isExporter };
+  const isExporter = tries * EXPORTER_TIMEOUT_US < timeoutUs;
+  return { atUs: startedUs + (isExporter ? tries * EXPORTER_TIMEOUT_US : timeoutUs), isExporter };
 }
 
-function planWake({ attempt, nextUs, spec }: ExporterState, host: Host): void {
-  host.wakeAt(attempt === null ? nextUs : Math.min(nextUs, endOf(attempt, spec).atUs));
+function scheduleWake({ attempt, nextUs, spec }: ExporterState, host: Host): void {
+  host.wakeAt(attempt === null ? nextUs : Math.min(nextUs, deadlineOf(attempt, spec).atUs));
 }
 
 export const exporterBehaviour: Behaviour<ExporterSpec, ExporterState, null> = {
@@ -169,22 +192,23 @@ export const exporterBehaviour: Behaviour<ExporterSpec, ExporterState, null> = {
   connected(state, host, connection) {
     if (state.attempt?.connection !== connection) return;
     state.attempt.isConnected = true;
-    planWake(state, host);
+    scheduleWake(state, host);
   },
   failed(state, host, connection) {
-    if (state.attempt?.connection === connection) fail(state, host, 'unreachable');
+    if (state.attempt?.connection === connection) failScrape(state, host, 'unreachable');
   },
   closed(state, host, connection) {
-    if (state.attempt?.connection === connection) fail(state, host, 'unreachable');
+    if (state.attempt?.connection === connection) failScrape(state, host, 'unreachable');
   },
   receive(state, host, connection, message) {
     if (state.attempt?.connection === connection) receive(state, host, message as Reply);
   },
   wake(state, host) {
-    const end = state.attempt === null ? null : endOf(state.attempt, state.spec);
-    if (end !== null && host.nowUs >= end.atUs) fail(state, host, end.isExporter ? 'unreachable' : 'silent');
-    if (host.nowUs >= state.nextUs) begin(state, host);
-    planWake(state, host);
+    const end = state.attempt === null ? null : deadlineOf(state.attempt, state.spec);
+    if (end !== null && host.nowUs >= end.atUs)
+      failScrape(state, host, end.isExporter ? 'unreachable' : 'silent');
+    if (host.nowUs >= state.nextUs) startScrape(state, host);
+    scheduleWake(state, host);
   },
   resumed() {},
   signal() {},

@@ -1,48 +1,48 @@
-/** What the Redis exporter makes of the fields of INFO that a simulation can fill, section by section. */
+/** Maps the INFO fields that a simulation can fill to Redis exporter metrics, by INFO section. */
 
 export interface Field {
-  /** Without `redis_`. */
+  /** Metric name without the `redis_` prefix. */
   readonly metric: string;
   readonly isCounter: boolean;
 }
 
 interface Section {
-  /** Field → metric. */
+  /** INFO field → metric name. */
   readonly gauges?: Readonly<Record<string, string>>;
   readonly counters?: Readonly<Record<string, string>>;
 }
 
-const same = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, name]));
+const sameNames = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, name]));
 
 const SECTIONS: Readonly<Record<string, Section>> = {
-  server: { gauges: same('uptime_in_seconds', 'process_id', 'io_threads_active') },
+  server: { gauges: sameNames('uptime_in_seconds', 'process_id', 'io_threads_active') },
   clients: {
-    gauges: same('connected_clients', 'blocked_clients', 'tracking_clients', 'clients_in_timeout_table'),
+    gauges: sameNames('connected_clients', 'blocked_clients', 'tracking_clients', 'clients_in_timeout_table'),
   },
   memory: {
     gauges: {
       used_memory: 'memory_used_bytes',
       maxmemory: 'memory_max_bytes',
       total_system_memory: 'total_system_memory_bytes',
-      ...same('number_of_cached_scripts', 'lazyfree_pending_objects', 'active_defrag_running'),
+      ...sameNames('number_of_cached_scripts', 'lazyfree_pending_objects', 'active_defrag_running'),
     },
   },
   persistence: {
     gauges: {
       loading: 'loading_dump_file',
       rdb_last_save_time: 'rdb_last_save_timestamp_seconds',
-      ...same('rdb_changes_since_last_save', 'rdb_bgsave_in_progress', 'rdb_last_bgsave_status'),
-      ...same('aof_enabled', 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'),
-      ...same('aof_last_bgrewrite_status', 'aof_last_write_status'),
+      ...sameNames('rdb_changes_since_last_save', 'rdb_bgsave_in_progress', 'rdb_last_bgsave_status'),
+      ...sameNames('aof_enabled', 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'),
+      ...sameNames('aof_last_bgrewrite_status', 'aof_last_write_status'),
       aof_current_size: 'aof_current_size_bytes',
       aof_base_size: 'aof_base_size_bytes',
-      ...same('module_fork_in_progress', 'module_fork_last_cow_size'),
+      ...sameNames('module_fork_in_progress', 'module_fork_last_cow_size'),
     },
   },
   stats: {
     gauges: {
-      ...same('pubsub_channels', 'pubsub_patterns'),
-      ...same('tracking_total_keys', 'tracking_total_items', 'tracking_total_prefixes'),
+      ...sameNames('pubsub_channels', 'pubsub_patterns'),
+      ...sameNames('tracking_total_keys', 'tracking_total_items', 'tracking_total_prefixes'),
       migrate_cached_sockets: 'migrate_cached_sockets_total',
       active_defrag_hits: 'defrag_hits',
       active_defrag_misses: 'defrag_misses',
@@ -59,37 +59,40 @@ const SECTIONS: Readonly<Record<string, Section>> = {
       expired_keys: 'expired_keys_total',
       keyspace_hits: 'keyspace_hits_total',
       keyspace_misses: 'keyspace_misses_total',
-      ...same('unexpected_error_replies', 'dump_payload_sanitizations'),
-      ...same('io_threaded_reads_processed', 'io_threaded_writes_processed'),
+      ...sameNames('unexpected_error_replies', 'dump_payload_sanitizations'),
+      ...sameNames('io_threaded_reads_processed', 'io_threaded_writes_processed'),
     },
   },
   replication: {
     gauges: {
-      ...same('connected_slaves', 'master_repl_offset', 'second_repl_offset', 'slave_priority'),
+      ...sameNames('connected_slaves', 'master_repl_offset', 'second_repl_offset', 'slave_priority'),
       repl_backlog_size: 'replication_backlog_bytes',
       repl_backlog_active: 'repl_backlog_is_active',
       repl_backlog_first_byte_offset: 'repl_backlog_first_byte_offset',
       repl_backlog_histlen: 'repl_backlog_history_bytes',
     },
   },
-  cluster: { gauges: same('cluster_enabled') },
+  cluster: { gauges: sameNames('cluster_enabled') },
 };
 
-const placed = Object.entries(SECTIONS).flatMap(([section, { gauges = {}, counters = {} }]) => [
+const fieldEntries = Object.entries(SECTIONS).flatMap(([section, { gauges = {}, counters = {} }]) => [
   ...Object.entries(gauges).map(([field, metric]) => ({ section, field, metric, isCounter: false })),
   ...Object.entries(counters).map(([field, metric]) => ({ section, field, metric, isCounter: true })),
 ]);
 
-export const FIELDS: ReadonlyMap<string, Field> = new Map(placed.map((each) => [each.field, each]));
+export const FIELDS: ReadonlyMap<string, Field> = new Map(fieldEntries.map((each) => [each.field, each]));
 
-const COUNTERS = new Set(placed.filter(({ isCounter }) => isCounter).map(({ metric }) => metric));
+const COUNTERS = new Set(fieldEntries.filter(({ isCounter }) => isCounter).map(({ metric }) => metric));
 
-/** Metric → the section of INFO that it comes from. */
+/** Metric name → the INFO section that provides the metric. */
 export const SECTION_OF_METRIC: ReadonlyMap<string, string> = new Map(
-  placed.map(({ metric, section }) => [metric, section]),
+  fieldEntries.map(({ metric, section }) => [metric, section]),
 );
 
-/** Whether it goes on growing while nothing happens: counters do, uptimes, and offsets, as masters ping their replicas. */
+/**
+ * Whether a metric keeps growing on an idle cluster: counters, uptimes and replication offsets (masters ping
+ * their replicas).
+ */
 export function growsForEver(metric: string): boolean {
   return COUNTERS.has(metric) || /offset|uptime/.test(metric);
 }

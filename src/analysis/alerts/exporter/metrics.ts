@@ -1,4 +1,7 @@
-/** What the Redis exporter makes of the answers of a server or a Sentinel: samples under its names, with its labels. */
+/**
+ * Converts the replies of a Redis server or Sentinel into samples with the Redis exporter's metric names and
+ * labels.
+ */
 import type { Reply } from '../../../../models/commands.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
 import type { Labels } from '../promql/labels.ts';
@@ -6,15 +9,19 @@ import type { AskedMaster, Scrape } from './exporter.ts';
 import { FIELDS } from './fields.ts';
 import { CONFIG_METRICS } from './questions.ts';
 
-/** Takes a sample under a name without `redis_`. */
+/** Receives one sample. `name` is the metric name without the `redis_` prefix. */
 export type Emit = (name: string, value: number, labels?: Labels) => void;
 
-/** Empty ones are told of, too. */
+/** Number of Redis databases. The exporter also reports the empty ones. */
 const DATABASES = 16;
 
-const WORDS: Readonly<Record<string, number>> = { ok: 1, true: 1, err: 0, fail: 0, false: 0 };
-const ABOUT_MASTER = new Set(['master_last_io_seconds_ago', 'master_sync_in_progress', 'slave_repl_offset']);
-const ABOUT_SENTINEL = new Set([
+const STATUS_VALUES: Readonly<Record<string, number>> = { ok: 1, true: 1, err: 0, fail: 0, false: 0 };
+const MASTER_LINK_FIELDS = new Set([
+  'master_last_io_seconds_ago',
+  'master_sync_in_progress',
+  'slave_repl_offset',
+]);
+const SENTINEL_FIELDS = new Set([
   ...['sentinel_masters', 'sentinel_tilt', 'sentinel_running_scripts', 'sentinel_scripts_queue_length'],
   'sentinel_simulate_failure_flags',
 ]);
@@ -23,12 +30,12 @@ const INSTANCE_LABELS = [
   ...['run_id', 'process_id'],
 ];
 
-/** `ip=10.0.0.2,port=6379,…` */
-function partsOf(text: string): ReadonlyMap<string, string> {
+/** Parses an INFO value such as `ip=10.0.0.2,port=6379,…`. */
+function parsePairs(text: string): ReadonlyMap<string, string> {
   return new Map(text.split(',').map((part) => part.split('=', 2) as [string, string]));
 }
 
-function fieldsOf(info: string): Map<string, string> {
+function parseInfoFields(info: string): Map<string, string> {
   const fields = new Map<string, string>();
   for (const line of info.split('\r\n')) {
     const colon = line.indexOf(':');
@@ -37,9 +44,9 @@ function fieldsOf(info: string): Map<string, string> {
   return fields;
 }
 
-/** The numbered ones: `slave0`, `master0`, `db0`. */
+/** Emits the metrics of a numbered INFO field: `slave0`, `master0` or `db0`. */
 function emitNumbered(name: string, text: string, emit: Emit): void {
-  const parts = partsOf(text);
+  const parts = parsePairs(text);
   const of = (part: string) => parts.get(part) ?? '';
   if (name.startsWith('db')) {
     emit('db_keys', Number(of('keys')), { db: name });
@@ -61,12 +68,12 @@ function emitInfo(fields: ReadonlyMap<string, string>, emit: Emit): void {
   const master = { master_host: of('master_host'), master_port: of('master_port') };
   for (const [name, text] of fields) {
     const field = FIELDS.get(name);
-    if (field !== undefined) emit(field.metric, WORDS[text] ?? Number(text));
-    else if (ABOUT_MASTER.has(name)) emit(name, Number(text), master);
-    else if (ABOUT_SENTINEL.has(name)) emit(name, Number(text));
+    if (field !== undefined) emit(field.metric, STATUS_VALUES[text] ?? Number(text));
+    else if (MASTER_LINK_FIELDS.has(name)) emit(name, Number(text), master);
+    else if (SENTINEL_FIELDS.has(name)) emit(name, Number(text));
     else if (/^(slave|master|db)\d+$/.test(name)) emitNumbered(name, text, emit);
     else if (name.startsWith('errorstat_')) {
-      emit('errors_total', Number(partsOf(text).get('count')), { err: name.slice('errorstat_'.length) });
+      emit('errors_total', Number(parsePairs(text).get('count')), { err: name.slice('errorstat_'.length) });
     }
   }
   emit('instance_info', 1, Object.fromEntries(INSTANCE_LABELS.map((name) => [name, of(name)])));
@@ -76,15 +83,18 @@ function emitInfo(fields: ReadonlyMap<string, string>, emit: Emit): void {
 }
 
 function emitEmptyDatabases(fields: ReadonlyMap<string, string>, emit: Emit): void {
-  for (let place = 0; place < DATABASES; place++) {
-    if (!fields.has(`db${place}`)) emitNumbered(`db${place}`, 'keys=0,expires=0', emit);
+  for (let index = 0; index < DATABASES; index++) {
+    if (!fields.has(`db${index}`)) emitNumbered(`db${index}`, 'keys=0,expires=0', emit);
   }
 }
 
-const numberIn = (reply: Reply | undefined): number => (reply?.kind === 'integer' ? reply.value : 0);
+const integerOf = (reply: Reply | undefined): number => (reply?.kind === 'integer' ? reply.value : 0);
 
-/** What a server answered beside INFO; an error, as of a command that was renamed, tells nothing. */
-function emitOthers(others: readonly Reply[], emit: Emit): void {
+/**
+ * Emits the metrics from a server's CONFIG GET and SLOWLOG replies. Error replies, e.g. to a renamed command,
+ * are ignored.
+ */
+function emitConfigAndSlowlog(others: readonly Reply[], emit: Emit): void {
   for (const reply of others) {
     if (reply.kind === 'integer') emit('slowlog_length', reply.value);
     if (reply.kind !== 'array') continue;
@@ -97,13 +107,13 @@ function emitOthers(others: readonly Reply[], emit: Emit): void {
     }
     const [latest] = items;
     const [id, , tookUs] = (latest?.kind === 'array' ? latest.items : null) ?? [];
-    emit('slowlog_last_id', numberIn(id));
-    emit('last_slow_execution_duration_seconds', numberIn(tookUs) / 1_000_000);
+    emit('slowlog_last_id', integerOf(id));
+    emit('last_slow_execution_duration_seconds', integerOf(tookUs) / 1_000_000);
   }
 }
 
-/** How many of them are not held for down. */
-function standing(reply: Reply): number {
+/** Counts the instances in a `SENTINEL sentinels` or `SENTINEL slaves` reply that are not marked as down. */
+function countHealthy(reply: Reply): number {
   const all = reply.kind === 'array' ? (reply.items ?? []) : [];
   return all.filter((each) => !/[so]_down/.test(wordBehind(each, 'flags'))).length;
 }
@@ -115,16 +125,17 @@ function emitMaster({ master, answers }: AskedMaster, emit: Emit): void {
   const { ckquorum, sentinels, slaves } = answers;
   if (ckquorum !== undefined) {
     const message = 'text' in ckquorum ? (ckquorum.text ?? '') : '';
-    const isReached = ckquorum.kind === 'error' ? 0 : 1;
-    emit('sentinel_master_ckquorum_status', isReached, { master_name: name, message });
+    const quorumStatus = ckquorum.kind === 'error' ? 0 : 1;
+    emit('sentinel_master_ckquorum_status', quorumStatus, { master_name: name, message });
   }
-  if (sentinels !== undefined) emit('sentinel_master_ok_sentinels', 1 + standing(sentinels), labels);
-  if (slaves !== undefined) emit('sentinel_master_ok_slaves', standing(slaves), labels);
+  if (sentinels !== undefined) emit('sentinel_master_ok_sentinels', 1 + countHealthy(sentinels), labels);
+  if (slaves !== undefined) emit('sentinel_master_ok_slaves', countHealthy(slaves), labels);
 }
 
 /**
- * @param wanted metrics without `redis_`; others may be left out
- * @param ageSec for how long servers that never failed had run before all this
+ * Emits all metrics of one scrape.
+ * @param wanted metric names without `redis_`; other metrics may be omitted
+ * @param ageSec returns the seconds to add to an uptime, so that servers that never failed look long-running
  */
 export function emitMetrics(
   { info, masters, others, outcome }: Scrape,
@@ -136,13 +147,13 @@ export function emitMetrics(
   const isUp = outcome === 'answered';
   emit('up', isUp ? 1 : 0);
   if (!isUp) return;
-  const fields = fieldsOf(info);
+  const fields = parseInfoFields(info);
   const uptimeSec = Number(fields.get('uptime_in_seconds') ?? 0);
   const agedSec = uptimeSec + ageSec(uptimeSec);
   fields.set('uptime_in_seconds', String(agedSec));
   emitInfo(fields, emit);
   if (wanted.has('db_keys') || wanted.has('db_keys_expiring')) emitEmptyDatabases(fields, emit);
   emit('start_time_seconds', Math.floor(nowUnixSec) - agedSec);
-  emitOthers(others, emit);
+  emitConfigAndSlowlog(others, emit);
   for (const master of masters) emitMaster(master, emit);
 }

@@ -1,9 +1,9 @@
-/** What an exporter asks its node, as far as somebody wants to know the answers. */
+/** Selects the commands that the exporter sends to its node: only those needed for the requested metrics. */
 import type { Request } from '../../../../models/commands.ts';
 import { FIELDS, SECTION_OF_METRIC } from './fields.ts';
 
-/** Metrics that are made of more than one field of INFO: the sections that they take. */
-const FROM_INFO: Readonly<Record<string, readonly string[]>> = {
+/** Metric name → the INFO sections it needs, for metrics that are not listed in `INFO_FIELDS`. */
+const INFO_SECTIONS_BY_METRIC: Readonly<Record<string, readonly string[]>> = {
   up: [],
   instance_info: ['server', 'memory', 'replication'],
   start_time_seconds: ['server'],
@@ -27,16 +27,16 @@ const FROM_INFO: Readonly<Record<string, readonly string[]>> = {
   sentinel_master_sentinels: ['sentinel'],
 };
 
-/** Metric → what a Sentinel is asked about each of its masters. */
-const ABOUT_MASTERS = {
+/** Metric name → the SENTINEL subcommand that is sent for each monitored master. */
+const SUBCOMMAND_BY_METRIC = {
   sentinel_master_ckquorum_status: 'ckquorum',
   sentinel_master_ok_sentinels: 'sentinels',
   sentinel_master_ok_slaves: 'slaves',
 } as const;
 
-export type AboutMaster = (typeof ABOUT_MASTERS)[keyof typeof ABOUT_MASTERS];
+export type AboutMaster = (typeof SUBCOMMAND_BY_METRIC)[keyof typeof SUBCOMMAND_BY_METRIC];
 
-/** Directive → metric. */
+/** Config directive → metric name. */
 export const CONFIG_METRICS: Readonly<Record<string, string>> = {
   'io-threads': 'config_io_threads',
   maxclients: 'config_maxclients',
@@ -44,53 +44,60 @@ export const CONFIG_METRICS: Readonly<Record<string, string>> = {
 };
 const SLOWLOG_METRICS = ['slowlog_length', 'slowlog_last_id', 'last_slow_execution_duration_seconds'];
 
-/** All that an exporter tells here, without `redis_`. */
+/** Names of all metrics that the simulated exporter provides, without the `redis_` prefix. */
 export const EXPORTED: ReadonlySet<string> = new Set([
   ...[...FIELDS.values()].map(({ metric }) => metric),
-  ...Object.keys(FROM_INFO),
-  ...Object.keys(ABOUT_MASTERS),
+  ...Object.keys(INFO_SECTIONS_BY_METRIC),
+  ...Object.keys(SUBCOMMAND_BY_METRIC),
   ...Object.values(CONFIG_METRICS),
   ...SLOWLOG_METRICS,
 ]);
 
 export interface Questions {
   readonly sections: readonly string[];
-  /** A server is asked for the first two, a Sentinel for the last. */
+  /** `config` and `slowlog` apply to Redis servers, `masterSubcommands` to Sentinels. */
   readonly config: boolean;
   readonly slowlog: boolean;
-  readonly aboutMasters: readonly AboutMaster[];
+  readonly masterSubcommands: readonly AboutMaster[];
 }
 
-/** `wanted`: metrics without `redis_`. */
+/** Returns the queries needed for the `wanted` metrics (names without `redis_`). */
 export function questionsFor(wanted: ReadonlySet<string>): Questions {
   const names = [...wanted];
-  const sections = names.flatMap((name) => FROM_INFO[name] ?? SECTION_OF_METRIC.get(name) ?? []);
+  const sections = names.flatMap(
+    (name) => INFO_SECTIONS_BY_METRIC[name] ?? SECTION_OF_METRIC.get(name) ?? [],
+  );
   return {
-    // Whether it answers at all is always of use.
+    // Always request one section, to find out whether the node is up.
     sections: [...new Set(['server', ...sections])],
     config: Object.values(CONFIG_METRICS).some((name) => wanted.has(name)),
     slowlog: SLOWLOG_METRICS.some((name) => wanted.has(name)),
-    aboutMasters: Object.entries(ABOUT_MASTERS).flatMap(([name, word]) => (wanted.has(name) ? word : [])),
+    masterSubcommands: Object.entries(SUBCOMMAND_BY_METRIC).flatMap(([name, subcommand]) =>
+      wanted.has(name) ? subcommand : [],
+    ),
   };
 }
 
 export const MASTERS: Request = { kind: 'SENTINEL', words: ['masters'] };
 
-const slowlog = (...words: readonly string[]): Request => ({
+const slowlog = (...args: readonly string[]): Request => ({
   kind: 'UNKNOWN',
-  words: ['SLOWLOG', ...words],
+  words: ['SLOWLOG', ...args],
 });
 
-/** All but what follows from the answers, INFO first. */
+/**
+ * Returns the requests that start a scrape, INFO first. Per-master requests are not included: they depend on
+ * the reply to `SENTINEL masters`.
+ */
 export function requestsOf(
-  { sections, config, slowlog: asksSlowlog, aboutMasters }: Questions,
+  { sections, config, slowlog: needsSlowlog, masterSubcommands }: Questions,
   isSentinel: boolean,
 ): readonly Request[] {
   const info: Request = { kind: 'INFO', sections, inFull: true };
-  if (isSentinel) return aboutMasters.length > 0 ? [info, MASTERS] : [info];
+  if (isSentinel) return masterSubcommands.length > 0 ? [info, MASTERS] : [info];
   return [
     info,
     ...(config ? [{ kind: 'CONFIG GET', patterns: Object.keys(CONFIG_METRICS) } as const] : []),
-    ...(asksSlowlog ? [slowlog('LEN'), slowlog('GET', '1')] : []),
+    ...(needsSlowlog ? [slowlog('LEN'), slowlog('GET', '1')] : []),
   ];
 }

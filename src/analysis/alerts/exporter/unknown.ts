@@ -1,4 +1,6 @@
-/** Series of the Redis exporter whose values a simulation cannot know: rules that ask for them are told why they are not judged. */
+/**
+ * Redis exporter metrics that the simulation cannot provide, with the reason shown for rules that use them.
+ */
 import { suggestion } from '../../../util/parsing/nearest.ts';
 
 const REASONS: readonly (readonly [why: string, metrics: RegExp])[] = [
@@ -32,7 +34,10 @@ const REASONS: readonly (readonly [why: string, metrics: RegExp])[] = [
   ['the exporter itself is not simulated', /^(exporter_|target_scrape_|last_key_groups_)/],
 ];
 
-/** Why there is no such series in a simulation, in a sentence that goes on after its name. `known`: all that there are. */
+/**
+ * Returns a message that explains why the simulation has no such metric. `known` lists all available metrics,
+ * for a spelling suggestion.
+ */
 export function whyUnknown(metric: string, known: readonly string[]): string {
   const name = /^redis_(.*)/.exec(metric)?.[1];
   if (name === undefined) return `${metric} is not simulated`;

@@ -1,10 +1,10 @@
-/** What a prometheus.yml says, as far as alerts depend on it. Times are milliseconds. */
+/** The parts of a prometheus.yml that affect alerts. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import type { Labels } from '../promql/labels.ts';
 import type { Relabeling } from './relabel.ts';
 
 export interface StaticTarget {
-  /** As it is written. */
+  /** The address as written in the file. */
   readonly address: string;
   readonly labels: Labels;
   readonly at: Position;
@@ -15,11 +15,11 @@ export interface Job {
   readonly at: Position;
   readonly everyMs: number;
   readonly timeoutMs: number;
-  /** Those that targets begin with: `__metrics_path__`, `__param_target` and the like. */
+  /** Initial labels of the job's targets, such as `__metrics_path__` and `__param_target`. */
   readonly labels: Labels;
   readonly targets: readonly StaticTarget[];
   readonly relabelings: readonly Relabeling[];
-  /** Of the series. */
+  /** `metric_relabel_configs`, applied to scraped series. */
   readonly metricRelabelings: readonly Relabeling[];
 }
 
@@ -28,7 +28,7 @@ export interface PrometheusConfig {
   readonly evaluateEveryMs: number;
   readonly everyMs: number;
   readonly timeoutMs: number;
-  /** With a `*` in the last part, perhaps. */
+  /** The `rule_files` patterns. The last path segment may contain `*`. */
   readonly ruleFiles: readonly { readonly pattern: string; readonly at: Position }[];
   readonly jobs: readonly Job[];
 }

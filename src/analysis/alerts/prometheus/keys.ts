@@ -1,4 +1,4 @@
-/** The keys that Prometheus knows in its own file. */
+/** The keys that are valid in a prometheus.yml. */
 
 export const TOP_KEYS = [
   ...['global', 'runtime', 'alerting', 'rule_files', 'scrape_config_files', 'scrape_configs', 'storage'],

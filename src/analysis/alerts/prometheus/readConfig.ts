@@ -1,4 +1,4 @@
-/** Reads prometheus.yml: whom Prometheus asks, how often, and under which labels it keeps the answers. */
+/** Reads prometheus.yml: scrape targets, intervals, labels and relabeling rules. */
 import { dirname, resolve } from 'node:path';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { readYamlText } from '../../../util/parsing/source.ts';
@@ -16,33 +16,33 @@ import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './keys.ts';
 import { readRelabelings } from './readRelabel.ts';
 import { durationIn, listIn, refuseOthers } from './values.ts';
 
-/** Prometheus' own. */
-const EVERY_MS = 60_000;
-const TIMEOUT_MS = 10_000;
+/** Prometheus' default scrape and evaluation interval. */
+const DEFAULT_INTERVAL_MS = 60_000;
+const DEFAULT_TIMEOUT_MS = 10_000;
 
 export function isPrometheusConfig(root: YamlNode): boolean {
   return ['scrape_configs', 'rule_files', 'alerting'].some((key) => child(root, key) !== undefined);
 }
 
-function textsIn(node: YamlNode | undefined): Labels {
+function readStringMap(node: YamlNode | undefined): Labels {
   return Object.fromEntries(
     entriesOf(node).map(([key, { value }]) => [key, value.kind === 'scalar' ? value.text : '']),
   );
 }
 
-function targetsIn(groups: readonly YamlNode[], problems: Problems): StaticTarget[] {
+function readStaticTargets(groups: readonly YamlNode[], problems: Problems): StaticTarget[] {
   return groups.flatMap((group) => {
     refuseOthers(group, ['targets', 'labels'], problems);
     return listIn(group, 'targets', problems).flatMap((target) =>
       target.kind === 'scalar'
-        ? { address: target.text, labels: textsIn(child(group, 'labels')), at: target.at }
+        ? { address: target.text, labels: readStringMap(child(group, 'labels')), at: target.at }
         : [],
     );
   });
 }
 
-/** Files with lists of targets, as file_sd_configs names them. */
-function targetsInFiles(node: YamlNode, path: string, problems: Problems): StaticTarget[] {
+/** Reads the targets from the files listed under `file_sd_configs`. */
+function readFileSdTargets(node: YamlNode, path: string, problems: Problems): StaticTarget[] {
   const files = listIn(node, 'file_sd_configs', problems).flatMap((each) => listIn(each, 'files', problems));
   return files.flatMap((file) => {
     if (file.kind !== 'scalar') return [];
@@ -52,29 +52,36 @@ function targetsInFiles(node: YamlNode, path: string, problems: Problems): Stati
       addWarning(problems, file.at, `its targets are not known: ${opened.error}`, { found: file.text });
       return [];
     }
-    return targetsIn(itemsOf(readYaml(opened.text, name, problems) ?? undefined), problems);
+    return readStaticTargets(itemsOf(readYaml(opened.text, name, problems) ?? undefined), problems);
   });
 }
 
-interface Pace {
+interface ScrapeTiming {
   readonly everyMs: number;
   readonly timeoutMs: number;
 }
 
-/** A time-out of its own may not be longer than the interval; one from above gives way. */
-function paceOf(node: YamlNode | undefined, above: Pace, problems: Problems): Pace {
-  const everyMs = durationIn(node, 'scrape_interval', problems) || above.everyMs;
-  const own = durationIn(node, 'scrape_timeout', problems) || null;
-  if (own !== null && own > everyMs) {
+/**
+ * Reads the scrape interval and timeout. An explicit timeout longer than the interval is an error; an
+ * inherited one is capped at the interval.
+ */
+function readScrapeTiming(
+  node: YamlNode | undefined,
+  inherited: ScrapeTiming,
+  problems: Problems,
+): ScrapeTiming {
+  const everyMs = durationIn(node, 'scrape_interval', problems) || inherited.everyMs;
+  const explicitTimeoutMs = durationIn(node, 'scrape_timeout', problems) || null;
+  if (explicitTimeoutMs !== null && explicitTimeoutMs > everyMs) {
     addError(problems, child(node, 'scrape_timeout')!.at, 'scrape_timeout is longer than scrape_interval', {
       found: childText(node, 'scrape_timeout') ?? '',
       expected: `at most ${everyMs / 1000}s`,
     });
   }
-  return { everyMs, timeoutMs: own ?? Math.min(above.timeoutMs, everyMs) };
+  return { everyMs, timeoutMs: explicitTimeoutMs ?? Math.min(inherited.timeoutMs, everyMs) };
 }
 
-function readJob(node: YamlNode, above: Pace, path: string, problems: Problems): Job[] {
+function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems: Problems): Job[] {
   refuseOthers(node, JOB_KEYS, problems, (key) => key.endsWith('_sd_configs'));
   const name = childText(node, 'job_name');
   if (name === undefined) {
@@ -88,7 +95,7 @@ function readJob(node: YamlNode, above: Pace, path: string, problems: Problems):
   return [
     {
       ...{ name, at: child(node, 'job_name')!.at },
-      ...paceOf(node, above, problems),
+      ...readScrapeTiming(node, inherited, problems),
       labels: {
         job: name,
         __scheme__: childText(node, 'scheme') ?? 'http',
@@ -96,8 +103,8 @@ function readJob(node: YamlNode, above: Pace, path: string, problems: Problems):
         ...Object.fromEntries(parameters),
       },
       targets: [
-        ...targetsIn(listIn(node, 'static_configs', problems), problems),
-        ...targetsInFiles(node, path, problems),
+        ...readStaticTargets(listIn(node, 'static_configs', problems), problems),
+        ...readFileSdTargets(node, path, problems),
       ],
       relabelings: readRelabelings(node, 'relabel_configs', problems),
       metricRelabelings: readRelabelings(node, 'metric_relabel_configs', problems),
@@ -105,7 +112,7 @@ function readJob(node: YamlNode, above: Pace, path: string, problems: Problems):
   ];
 }
 
-function refuseTwins(jobs: readonly Job[], problems: Problems): void {
+function rejectDuplicateJobs(jobs: readonly Job[], problems: Problems): void {
   const names = new Set<string>();
   for (const { name, at } of jobs) {
     if (names.has(name))
@@ -118,15 +125,19 @@ export function readPrometheusConfig(root: YamlNode, path: string, problems: Pro
   refuseOthers(root, TOP_KEYS, problems);
   const global = child(root, 'global');
   refuseOthers(global, GLOBAL_KEYS, problems);
-  const pace = paceOf(global, { everyMs: EVERY_MS, timeoutMs: TIMEOUT_MS }, problems);
-  const jobs = listIn(root, 'scrape_configs', problems).flatMap((each) =>
-    readJob(each, pace, path, problems),
+  const timing = readScrapeTiming(
+    global,
+    { everyMs: DEFAULT_INTERVAL_MS, timeoutMs: DEFAULT_TIMEOUT_MS },
+    problems,
   );
-  refuseTwins(jobs, problems);
+  const jobs = listIn(root, 'scrape_configs', problems).flatMap((each) =>
+    readJob(each, timing, path, problems),
+  );
+  rejectDuplicateJobs(jobs, problems);
   return {
     path,
-    ...pace,
-    evaluateEveryMs: durationIn(global, 'evaluation_interval', problems) || EVERY_MS,
+    ...timing,
+    evaluateEveryMs: durationIn(global, 'evaluation_interval', problems) || DEFAULT_INTERVAL_MS,
     ruleFiles: listIn(root, 'rule_files', problems).flatMap((each) =>
       each.kind === 'scalar' ? { pattern: each.text, at: each.at } : [],
     ),

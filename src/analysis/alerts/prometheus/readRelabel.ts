@@ -7,26 +7,26 @@ import { RELABEL_KEYS } from './keys.ts';
 import { ACTIONS, type Action, type Relabeling } from './relabel.ts';
 import { listIn, refuseOthers } from './values.ts';
 
-const NEEDS_NO_TARGET: readonly string[] = ['keep', 'drop', 'labelmap', 'labeldrop', 'labelkeep'];
+const ACTIONS_WITHOUT_TARGET: readonly string[] = ['keep', 'drop', 'labelmap', 'labeldrop', 'labelkeep'];
 
-function readOne(node: YamlNode, problems: Problems): Relabeling[] {
+function readRelabeling(node: YamlNode, problems: Problems): Relabeling[] {
   refuseOthers(node, RELABEL_KEYS, problems);
-  const written = childText(node, 'action') ?? 'replace';
-  const action = written.toLowerCase() as Action;
-  if (written.toLowerCase() === 'hashmod') {
+  const actionText = childText(node, 'action') ?? 'replace';
+  const action = actionText.toLowerCase() as Action;
+  if (actionText.toLowerCase() === 'hashmod') {
     addWarning(problems, child(node, 'action')!.at, 'hashmod is not followed: the label is left as it is');
     return [];
   }
   if (!ACTIONS.includes(action)) {
-    const hint = suggestion(written, ACTIONS);
+    const hint = suggestion(actionText, ACTIONS);
     addError(problems, child(node, 'action')!.at, 'there is no such relabel action', {
-      found: written,
+      found: actionText,
       hint,
     });
     return [];
   }
   const target = childText(node, 'target_label') ?? '';
-  if (target === '' && !NEEDS_NO_TARGET.includes(action)) {
+  if (target === '' && !ACTIONS_WITHOUT_TARGET.includes(action)) {
     addError(problems, node.at, `relabel action ${action} needs a target_label`);
     return [];
   }
@@ -48,5 +48,5 @@ function readOne(node: YamlNode, problems: Problems): Relabeling[] {
 }
 
 export function readRelabelings(job: YamlNode, key: string, problems: Problems): Relabeling[] {
-  return listIn(job, key, problems).flatMap((each) => readOne(each, problems));
+  return listIn(job, key, problems).flatMap((each) => readRelabeling(each, problems));
 }

@@ -1,4 +1,7 @@
-/** relabel_configs: how Prometheus changes the labels of a target, or of a series, before it keeps them. */
+/**
+ * Prometheus relabeling (`relabel_configs`): rewrites the labels of a target or series before they are
+ * stored.
+ */
 import type { Labels } from '../promql/labels.ts';
 
 export const ACTIONS = [
@@ -11,38 +14,38 @@ export interface Relabeling {
   readonly action: Action;
   readonly sources: readonly string[];
   readonly separator: string;
-  /** Anchored on both sides. */
+  /** The `regex`, anchored at both ends. */
   readonly pattern: RegExp;
   readonly target: string;
   readonly replacement: string;
 }
 
-/** `$1`, `${1}` and `${name}` of a match. */
-function expanded(template: string, match: RegExpExecArray): string {
+/** Replaces `$1`, `${1}` and `${name}` in a template with the groups of a match. */
+function expandTemplate(template: string, match: RegExpExecArray): string {
   return template.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_all, braced?: string, plain?: string) => {
     const name = braced ?? plain!;
     return (/^\d+$/.test(name) ? match[Number(name)] : match.groups?.[name]) ?? '';
   });
 }
 
-/** An empty label is none. */
+/** Sets a label. An empty value removes it. */
 function withLabel(labels: Labels, name: string, value: string): Labels {
   const { [name]: _before, ...others } = labels;
   return value === '' ? others : { ...others, [name]: value };
 }
 
-function filtered(labels: Labels, isKept: (name: string) => boolean): Labels {
+function filterLabels(labels: Labels, isKept: (name: string) => boolean): Labels {
   return Object.fromEntries(Object.entries(labels).filter(([name]) => isKept(name)));
 }
 
-function applied(labels: Labels, rule: Relabeling): Labels | null {
+function applyRule(labels: Labels, rule: Relabeling): Labels | null {
   const { action, pattern, target, replacement } = rule;
   const text = rule.sources.map((name) => labels[name] ?? '').join(rule.separator);
   const match = pattern.exec(text);
   switch (action) {
     case 'replace':
       if (match === null) return labels;
-      return withLabel(labels, expanded(target, match), expanded(replacement, match));
+      return withLabel(labels, expandTemplate(target, match), expandTemplate(replacement, match));
     case 'keep':
       return match === null ? null : labels;
     case 'drop':
@@ -56,23 +59,23 @@ function applied(labels: Labels, rule: Relabeling): Labels | null {
     case 'uppercase':
       return withLabel(labels, target, text.toUpperCase());
     case 'labeldrop':
-      return filtered(labels, (name) => !pattern.test(name));
+      return filterLabels(labels, (name) => !pattern.test(name));
     case 'labelkeep':
-      return filtered(labels, (name) => pattern.test(name));
+      return filterLabels(labels, (name) => pattern.test(name));
     case 'labelmap':
       return Object.entries(labels).reduce((all, [name, value]) => {
-        const found = pattern.exec(name);
-        return found === null ? all : withLabel(all, expanded(replacement, found), value);
+        const nameMatch = pattern.exec(name);
+        return nameMatch === null ? all : withLabel(all, expandTemplate(replacement, nameMatch), value);
       }, labels);
   }
 }
 
-/** Null: it is left out. */
+/** Applies the rules in order. Returns null if a rule drops the target or series. */
 export function relabeled(labels: Labels, rules: readonly Relabeling[]): Labels | null {
-  let now: Labels | null = labels;
+  let current: Labels | null = labels;
   for (const rule of rules) {
-    if (now === null) return null;
-    now = applied(now, rule);
+    if (current === null) return null;
+    current = applyRule(current, rule);
   }
-  return now;
+  return current;
 }

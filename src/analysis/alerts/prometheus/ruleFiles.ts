@@ -1,10 +1,10 @@
-/** The rule files that a prometheus.yml names. */
+/** Resolves the `rule_files` patterns of a prometheus.yml to files. */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../../util/parsing/source.ts';
 import type { PrometheusConfig } from './config.ts';
 
-function matching(pattern: string): string[] {
+function expandGlob(pattern: string): string[] {
   const folder = dirname(pattern);
   const escaped = basename(pattern).replace(/[.+^${}()|\\]/g, '\\$&');
   const name = new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`);
@@ -14,17 +14,20 @@ function matching(pattern: string): string[] {
     .filter((path) => pathKind(path) === 'file');
 }
 
-/** In a container the files stand elsewhere: then the end of their path leads to them from where prometheus.yml is. */
-function placesOf(pattern: string, folder: string): string[] {
+/**
+ * Returns the paths to try for a pattern. An absolute path is usually a path inside a container, so each of
+ * its suffixes is also tried relative to the folder of prometheus.yml.
+ */
+function candidatePatterns(pattern: string, folder: string): string[] {
   if (!isAbsolute(pattern)) return [join(folder, pattern)];
   const parts = pattern.split('/').filter((part) => part !== '');
-  return [pattern, ...parts.map((_, place) => join(folder, ...parts.slice(place)))];
+  return [pattern, ...parts.map((_, index) => join(folder, ...parts.slice(index)))];
 }
 
 export function ruleFilesOf({ path, ruleFiles }: PrometheusConfig, problems: Problems): string[] {
   return ruleFiles.flatMap(({ pattern, at }) => {
-    const found = placesOf(pattern, dirname(path)).map(matching);
-    const files = found.find((each) => each.length > 0) ?? [];
+    const matches = candidatePatterns(pattern, dirname(path)).map(expandGlob);
+    const files = matches.find((each) => each.length > 0) ?? [];
     if (files.length === 0) {
       addWarning(problems, at, 'there is no such rule file here', {
         found: pattern,

@@ -1,4 +1,4 @@
-/** From the scrape configurations of a prometheus.yml to the nodes of a deployment that are asked. */
+/** Maps the scrape configurations of a prometheus.yml to the nodes of a deployment. */
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { nodeAt } from '../../../domain/deployment/whereabouts.ts';
@@ -11,8 +11,8 @@ import type { Job, PrometheusConfig, StaticTarget } from './config.ts';
 import { exportersIn } from './exporters.ts';
 import { relabeled } from './relabel.ts';
 
-/** `redis://user:password@host:6379/0`, `host:6379`, `host`. */
-function placeOf(address: string): { readonly host: string; readonly port: number } {
+/** Parses `redis://user:password@host:6379/0`, `host:6379` or `host`. */
+function parseAddress(address: string): { readonly host: string; readonly port: number } {
   const plain = address
     .replace(/^\w+:\/\//, '')
     .replace(/^.*@/, '')
@@ -21,13 +21,13 @@ function placeOf(address: string): { readonly host: string; readonly port: numbe
   return { host, port: port === undefined ? REDIS_PORT : Number(port) };
 }
 
-/** The labels that are kept: those in front of which two underscores stand were for the way there. */
-function keptLabels(labels: Labels): Labels {
+/** Returns the labels that Prometheus stores. Labels that start with `__` are used only for scraping. */
+function storedLabels(labels: Labels): Labels {
   const hidden = Object.keys(labels).filter((name) => name.startsWith('__'));
   return { instance: labels.__address__ ?? '', ...without(labels, hidden) };
 }
 
-class Finder {
+class TargetResolver {
   readonly #deployment: Deployment;
   readonly #exporters: ReadonlyMap<string, string>;
   readonly #problems: Problems;
@@ -43,26 +43,31 @@ class Finder {
     const all = relabeled({ ...job.labels, ...labels, __address__: address }, job.relabelings);
     if (all === null) return [];
     const { everyMs, timeoutMs, metricRelabelings: relabelings } = job;
-    return [{ ...this.#askedBy(all, target), labels: keptLabels(all), everyMs, timeoutMs, relabelings }];
+    return [
+      { ...this.#resolveNode(all, target), labels: storedLabels(all), everyMs, timeoutMs, relabelings },
+    ];
   }
 
-  /** An exporter asks whom the request names, or whom it was started for, or the server on its own machine. */
-  #askedBy(
-    { __param_target: named, __address__: exporter = '' }: Labels,
+  /**
+   * Finds the node behind a target. An exporter queries the address in the `target` parameter, else the
+   * address it was started with, else the server on its own host.
+   */
+  #resolveNode(
+    { __param_target: targetParam, __address__: exporter = '' }: Labels,
     { at, address }: StaticTarget,
-  ): Pick<Target, 'node' | 'isMute'> {
+  ): Pick<Target, 'node' | 'isDown'> {
     const { redis, sentinels } = this.#deployment;
     const nodes = [...redis, ...sentinels];
-    const known = named ?? this.#exporters.get(placeOf(exporter).host);
-    const place = placeOf(known ?? exporter);
-    const node = nodeAt(place, '', nodes, this.#deployment);
+    const redisAddress = targetParam ?? this.#exporters.get(parseAddress(exporter).host);
+    const endpoint = parseAddress(redisAddress ?? exporter);
+    const node = nodeAt(endpoint, '', nodes, this.#deployment);
     const port = nodes.find(({ name }) => name === node)?.config.port;
-    if (known !== undefined || port !== place.port) return { node };
+    if (redisAddress !== undefined || port !== endpoint.port) return { node };
     addWarning(this.#problems, at, `${node} answers no scrapes: Prometheus has to ask an exporter about it`, {
       found: address,
       expected: 'metrics_path: /scrape, the exporter as __address__, and the server as __param_target',
     });
-    return { node: null, isMute: true };
+    return { node: null, isDown: true };
   }
 }
 
@@ -73,11 +78,11 @@ export function installationOf(
 ): Installation {
   const { deployment } = prepared.scenario;
   const { path, evaluateEveryMs, everyMs, timeoutMs, jobs } = config;
-  const finder = new Finder(prepared, problems);
-  const targets = jobs.flatMap((job) => job.targets.flatMap((target) => finder.targetOf(job, target)));
-  const asked = new Set(targets.map(({ node }) => node));
+  const resolver = new TargetResolver(prepared, problems);
+  const targets = jobs.flatMap((job) => job.targets.flatMap((target) => resolver.targetOf(job, target)));
+  const scrapedNodes = new Set(targets.map(({ node }) => node));
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
-  const missing = nodes.filter((name) => !asked.has(name));
+  const missing = nodes.filter((name) => !scrapedNodes.has(name));
   const at = jobs[0]?.at ?? startOf(path);
   if (missing.length === nodes.length) {
     addWarning(problems, at, 'no target leads to a node of the deployment', {

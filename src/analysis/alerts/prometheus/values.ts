@@ -1,12 +1,12 @@
-/** Reading values out of files of Prometheus, with a complaint where it would refuse them. */
+/** Reads values from Prometheus YAML files and reports an error wherever Prometheus would reject them. */
 import { suggestion } from '../../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, entriesOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { parsePrometheusDuration } from '../promql/duration.ts';
 
-const SHOWN_KEYS = 12;
+const MAX_LISTED_KEYS = 12;
 
-/** Prometheus refuses a file with a key that it does not know. */
+/** Reports an error for each unknown key, as Prometheus does. */
 export function refuseOthers(
   node: YamlNode | undefined,
   known: readonly string[],
@@ -16,13 +16,13 @@ export function refuseOthers(
   for (const [key, { keyAt }] of entriesOf(node)) {
     if (known.includes(key) || isKnownToo(key)) continue;
     addError(problems, keyAt, `Prometheus knows no ${key} here`, {
-      expected: known.length <= SHOWN_KEYS ? known.join(', ') : '',
+      expected: known.length <= MAX_LISTED_KEYS ? known.join(', ') : '',
       hint: suggestion(key, known),
     });
   }
 }
 
-/** Milliseconds; null: nothing is said. */
+/** Reads a duration in milliseconds. Null if the key is missing or its value is invalid. */
 export function durationIn(node: YamlNode | undefined, key: string, problems: Problems): number | null {
   const text = childText(node, key);
   if (text === undefined) return null;
@@ -36,7 +36,7 @@ export function durationIn(node: YamlNode | undefined, key: string, problems: Pr
   return ms;
 }
 
-/** Where a list has to be; nothing is an empty one. */
+/** Reads a list. A missing or null value counts as an empty list. */
 export function listIn(node: YamlNode | undefined, key: string, problems: Problems): readonly YamlNode[] {
   const value = child(node, key);
   if (value === undefined || (value.kind === 'scalar' && value.value === null)) return [];

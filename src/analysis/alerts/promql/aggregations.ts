@@ -1,10 +1,13 @@
-/** `sum by (…)` and its like: one value for each group of series, or the foremost series of each. */
+/**
+ * PromQL aggregation operators such as `sum by (…)`: they return one value per group of series, or the top or
+ * bottom k series of each group.
+ */
 import type { Aggregation } from './expression.ts';
 import { keyOf, type Labels, NAME, only, without } from './labels.ts';
 import { average, greatest, least, quantile, sum, variance } from './statistics.ts';
 import type { Sample, Vector } from './vector.ts';
 
-const FIGURES: Readonly<Record<string, (values: readonly number[], parameter: number) => number>> = {
+const REDUCERS: Readonly<Record<string, (values: readonly number[], parameter: number) => number>> = {
   sum,
   avg: average,
   min: least,
@@ -13,19 +16,19 @@ const FIGURES: Readonly<Record<string, (values: readonly number[], parameter: nu
   group: () => 1,
   stddev: (values) => Math.sqrt(variance(values)),
   stdvar: variance,
-  quantile: (values, share) => quantile(share, values),
+  quantile: (values, fraction) => quantile(fraction, values),
 };
 
-/** They keep some of the series, with all their labels. */
-const CHOICES: Readonly<Record<string, (one: Sample, other: Sample) => number>> = {
+/** Sort orders of `topk` and `bottomk`, which select series and keep all their labels. */
+const SORT_ORDERS: Readonly<Record<string, (one: Sample, other: Sample) => number>> = {
   topk: (one, other) => other.value - one.value,
   bottomk: (one, other) => one.value - other.value,
 };
 
-export const WITH_PARAMETER: readonly string[] = ['quantile', ...Object.keys(CHOICES)];
+export const WITH_PARAMETER: readonly string[] = ['quantile', ...Object.keys(SORT_ORDERS)];
 
 export function isAggregation(operator: string): boolean {
-  return operator in FIGURES || operator in CHOICES;
+  return operator in REDUCERS || operator in SORT_ORDERS;
 }
 
 export function aggregate(
@@ -41,10 +44,10 @@ export function aggregate(
     if (group === undefined) groups.set(key, { labels, samples: [sample] });
     else group.samples.push(sample);
   }
-  const order = CHOICES[operator];
+  const order = SORT_ORDERS[operator];
   return [...groups.values()].flatMap(({ labels, samples }) => {
     if (order !== undefined) return samples.sort(order).slice(0, Math.max(0, Math.floor(parameter)));
     const values = samples.map(({ value }) => value);
-    return [{ labels, value: FIGURES[operator]!(values, parameter) }];
+    return [{ labels, value: REDUCERS[operator]!(values, parameter) }];
   });
 }

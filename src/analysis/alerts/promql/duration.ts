@@ -1,4 +1,4 @@
-/** Spans of time as Prometheus writes them. */
+/** Parses Prometheus durations. */
 
 const UNIT_MS: Readonly<Record<string, number>> = {
   ms: 1,
@@ -11,7 +11,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 };
 const DURATION = /^(?:\d+(?:ms|[smhdwy]))+$/;
 
-/** `1h30m` in milliseconds; null: it is none. */
+/** Converts a duration such as `1h30m` to milliseconds. Null if the text is not a duration. */
 export function parsePrometheusDuration(text: string): number | null {
   if (text === '0') return 0;
   if (!DURATION.test(text)) return null;

@@ -1,4 +1,4 @@
-/** Expressions of PromQL as plain data, as far as they are evaluated. Times are milliseconds. */
+/** Syntax tree of the supported subset of PromQL. */
 
 export type ValueType = 'scalar' | 'vector' | 'range' | 'text';
 
@@ -6,27 +6,29 @@ export interface Matcher {
   readonly label: string;
   readonly operator: '=' | '!=' | '=~' | '!~';
   readonly value: string;
-  /** Anchored on both sides; only of `=~` and `!~`. */
+  /** The regular expression of `=~` and `!~`, anchored at both ends. Null for other operators. */
   readonly pattern: RegExp | null;
 }
 
 export interface Selector {
   readonly kind: 'selector';
-  /** Null: any. */
+  /** Metric name. Null matches any metric. */
   readonly metric: string | null;
   readonly matchers: readonly Matcher[];
-  /** Null: the last sample of each series; otherwise all of this span. */
+  /**
+   * Length of a range selector. Null for an instant selector, which takes the latest sample of each series.
+   */
   readonly rangeMs: number | null;
   readonly offsetMs: number;
 }
 
 export interface Matching {
   readonly labels: readonly string[];
-  /** The labels are those that count; otherwise all others do. */
+  /** True for `on (labels)`, false for `ignoring (labels)`. */
   readonly isOn: boolean;
-  /** The side that may have several partners for one of the other. */
+  /** The "many" side of `group_left` or `group_right`. Null for one-to-one matching. */
   readonly many: 'left' | 'right' | null;
-  /** Labels that the other side gives to the result. */
+  /** Labels copied from the "one" side into the result. */
   readonly include: readonly string[];
 }
 

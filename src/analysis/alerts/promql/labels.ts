@@ -1,10 +1,10 @@
-/** Labels of a series; the name of its metric is one of them, as in Prometheus. */
+/** Labels of a series. As in Prometheus, the metric name is the label `__name__`. */
 
 export type Labels = Readonly<Record<string, string>>;
 
 export const NAME = '__name__';
 
-/** Equal for equal labels, in whatever order they were given. */
+/** Returns a key that identifies a label set, regardless of label order. */
 export function keyOf(labels: Labels): string {
   const names = Object.keys(labels).sort();
   let key = '';
@@ -24,7 +24,7 @@ export function without(labels: Labels, names: readonly string[]): Labels {
   return kept;
 }
 
-/** What is computed from a metric is no longer that metric. */
+/** Drops the metric name, as Prometheus does for values computed from a metric. */
 export function nameless(labels: Labels): Labels {
   return labels[NAME] === undefined ? labels : without(labels, [NAME]);
 }

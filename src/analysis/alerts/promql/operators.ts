@@ -1,4 +1,4 @@
-/** Arithmetic, comparisons and set operators, between numbers and vectors. */
+/** PromQL binary operators on scalars and vectors: arithmetic, comparison and set operators. */
 import type { Binary, Matching } from './expression.ts';
 import { keyOf, type Labels, NAME, nameless, only, without } from './labels.ts';
 import { EvaluationError, type Sample, type Vector } from './vector.ts';
@@ -30,8 +30,16 @@ export function isComparison(operator: string): boolean {
   return operator in COMPARISONS;
 }
 
-/** The value of the result; null when a comparison leaves it out. `kept` is what a comparison lets through. */
-function applied({ operator, isBool }: Binary, left: number, right: number, kept: number): number | null {
+/**
+ * Applies an operator to two numbers. A comparison without `bool` returns `kept` if it holds, and null
+ * otherwise.
+ */
+function applyToNumbers(
+  { operator, isBool }: Binary,
+  left: number,
+  right: number,
+  kept: number,
+): number | null {
   const compare = COMPARISONS[operator];
   if (compare === undefined) return ARITHMETIC[operator]!(left, right);
   const holds = compare(left, right);
@@ -39,21 +47,22 @@ function applied({ operator, isBool }: Binary, left: number, right: number, kept
   return holds ? kept : null;
 }
 
-/** Who compares without `bool` filters, and leaves the metric's name as it is. */
+/** A comparison without `bool` only filters samples, so it keeps the metric name. */
 function keepsName({ operator, isBool }: Binary): boolean {
   return isComparison(operator) && !isBool;
 }
 
 export function operate(binary: Binary, left: number | Vector, right: number | Vector): number | Vector {
-  if (typeof left === 'number' && typeof right === 'number') return applied(binary, left, right, left)!;
+  if (typeof left === 'number' && typeof right === 'number')
+    return applyToNumbers(binary, left, right, left)!;
   if (typeof left !== 'number' && typeof right !== 'number') {
     return SET_OPERATORS.includes(binary.operator)
-      ? combined(binary, left, right)
-      : matched(binary, left, right);
+      ? applySetOperator(binary, left, right)
+      : applyVectorMatching(binary, left, right);
   }
   const vector = (typeof left === 'number' ? right : left) as Vector;
   return vector.flatMap(({ labels, value }) => {
-    const result = applied(
+    const result = applyToNumbers(
       binary,
       typeof left === 'number' ? left : value,
       typeof right === 'number' ? right : value,
@@ -63,53 +72,53 @@ export function operate(binary: Binary, left: number | Vector, right: number | V
   });
 }
 
-/** Equal for those that belong together. */
-function partnerKey(labels: Labels, { labels: names, isOn }: Matching): string {
+/** Returns a key that is equal for samples that match under `on` or `ignoring`. */
+function matchKey(labels: Labels, { labels: names, isOn }: Matching): string {
   return keyOf(isOn ? only(labels, names) : without(labels, [...names, NAME]));
 }
 
-function combined({ operator, matching }: Binary, left: Vector, right: Vector): Vector {
-  const keysOf = (vector: Vector) => new Set(vector.map(({ labels }) => partnerKey(labels, matching)));
+function applySetOperator({ operator, matching }: Binary, left: Vector, right: Vector): Vector {
+  const keysOf = (vector: Vector) => new Set(vector.map(({ labels }) => matchKey(labels, matching)));
   if (operator === 'or') {
-    const there = keysOf(left);
-    return [...left, ...right.filter(({ labels }) => !there.has(partnerKey(labels, matching)))];
+    const keys = keysOf(left);
+    return [...left, ...right.filter(({ labels }) => !keys.has(matchKey(labels, matching)))];
   }
-  const there = keysOf(right);
-  return left.filter(({ labels }) => there.has(partnerKey(labels, matching)) === (operator === 'and'));
+  const keys = keysOf(right);
+  return left.filter(({ labels }) => keys.has(matchKey(labels, matching)) === (operator === 'and'));
 }
 
-function matched(binary: Binary, left: Vector, right: Vector): Vector {
+function applyVectorMatching(binary: Binary, left: Vector, right: Vector): Vector {
   const { matching } = binary;
   const [many, one] = matching.many === 'right' ? [right, left] : [left, right];
   const partners = new Map<string, Sample>();
   for (const sample of one) {
-    const key = partnerKey(sample.labels, matching);
+    const key = matchKey(sample.labels, matching);
     if (partners.has(key)) throw new EvaluationError('several series of one side match the same one');
     partners.set(key, sample);
   }
-  const taken = new Set<string>();
+  const usedKeys = new Set<string>();
   const result: Sample[] = [];
   for (const sample of many) {
-    const key = partnerKey(sample.labels, matching);
+    const key = matchKey(sample.labels, matching);
     const partner = partners.get(key);
     if (partner === undefined) continue;
     const [from, to] = matching.many === 'right' ? [partner, sample] : [sample, partner];
-    const value = applied(binary, from.value, to.value, from.value);
+    const value = applyToNumbers(binary, from.value, to.value, from.value);
     if (value === null) continue;
-    const labels = joined(binary, sample.labels, partner.labels);
-    const place = matching.many === null ? key : keyOf(labels);
-    if (taken.has(place)) throw new EvaluationError('several series match one of the other side');
-    taken.add(place);
+    const labels = resultLabels(binary, sample.labels, partner.labels);
+    const resultKey = matching.many === null ? key : keyOf(labels);
+    if (usedKeys.has(resultKey)) throw new EvaluationError('several series match one of the other side');
+    usedKeys.add(resultKey);
     result.push({ labels, value });
   }
   return result;
 }
 
-function joined(binary: Binary, many: Labels, one: Labels): Labels {
+function resultLabels(binary: Binary, many: Labels, one: Labels): Labels {
   const { matching } = binary;
-  const own = keepsName(binary) ? many : nameless(many);
+  const baseLabels = keepsName(binary) ? many : nameless(many);
   if (matching.many === null) {
-    return matching.isOn ? only(own, matching.labels) : without(own, matching.labels);
+    return matching.isOn ? only(baseLabels, matching.labels) : without(baseLabels, matching.labels);
   }
-  return { ...without(own, matching.include), ...only(one, matching.include) };
+  return { ...without(baseLabels, matching.include), ...only(one, matching.include) };
 }

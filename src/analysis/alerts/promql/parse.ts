@@ -1,4 +1,6 @@
-/** Reads PromQL by Prometheus' own grammar; what is not evaluated is refused by name, at its place. */
+/**
+ * Parses PromQL with Prometheus' own grammar. Unsupported features are rejected with their name and position.
+ */
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import { suggestion } from '../../../util/parsing/nearest.ts';
@@ -10,44 +12,47 @@ import { NAME } from './labels.ts';
 import { isComparison, SET_OPERATORS } from './operators.ts';
 import { anchoredPattern } from './pattern.ts';
 
-const NOT_OURS = 'sentinelsim ';
+const UNSUPPORTED_PREFIX = 'sentinelsim ';
 
-/** Why a text is not evaluated, and where in it. */
+/** An invalid or unsupported expression, with the offset of the problem in its text. */
 export class ExpressionError extends Error {
   readonly offset: number;
   readonly found: string;
   readonly hint: string;
-  /** Prometheus evaluates it: only sentinelsim does not. */
-  readonly isSound: boolean;
+  /** True if the expression is valid in Prometheus and only sentinelsim does not support it. */
+  readonly isUnsupported: boolean;
 
   constructor(message: string, offset: number, found: string, hint = '') {
     super(message);
-    this.isSound = message.startsWith(NOT_OURS);
+    this.isUnsupported = message.startsWith(UNSUPPORTED_PREFIX);
     this.offset = offset;
     this.found = found;
     this.hint = hint;
   }
 }
 
-/** What stands behind a selector. */
+/** Applies a trailing range or offset to a selector. */
 type Suffix = (selector: Selector) => Selector;
 
-class Reader {
+class ExpressionReader {
   readonly #text: string;
 
   constructor(text: string) {
     this.#text = text;
   }
 
-  /** `suffix`: the grammar puts a range or an offset around all that stands before it, and it belongs to the last selector there. */
+  /**
+   * Converts a syntax node. The grammar wraps a range or offset around the whole preceding expression,
+   * although it applies only to the last selector; `suffix` carries it down to that selector.
+   */
   read(node: SyntaxNode, suffix: Suffix | null = null): Expression {
     if (suffix !== null && !TAKES_SUFFIX.includes(node.name)) {
-      this.#refuse(node, 'only a selector can have a range or an offset');
+      this.#reject(node, 'only a selector can have a range or an offset');
     }
     switch (node.name) {
       case 'PromQL':
       case 'ParenExpr':
-        return this.read(node.firstChild ?? this.#refuse(node, 'there is no expression'));
+        return this.read(node.firstChild ?? this.#reject(node, 'there is no expression'));
       case 'NumberDurationLiteral':
         return { kind: 'number', value: this.#number(node) };
       case 'StringLiteral':
@@ -63,7 +68,7 @@ class Reader {
         return this.read(node.firstChild!, (selector) => (suffix ?? unchanged)({ ...selector, offsetMs }));
       }
       case 'UnaryExpr': {
-        const of = this.#typed(node.lastChild!, ['scalar', 'vector'], suffix);
+        const of = this.#readTyped(node.lastChild!, ['scalar', 'vector'], suffix);
         return this.#textOf(node.firstChild!) === '-' ? { kind: 'negative', of } : of;
       }
       case 'BinaryExpr':
@@ -73,11 +78,14 @@ class Reader {
       case 'FunctionCall':
         return this.#call(node);
       default:
-        return this.#refuse(node, `sentinelsim does not evaluate ${NOT_EVALUATED[node.name] ?? node.name}`);
+        return this.#reject(
+          node,
+          `sentinelsim does not evaluate ${UNSUPPORTED_FEATURES[node.name] ?? node.name}`,
+        );
     }
   }
 
-  #refuse(node: SyntaxNode, message: string, hint = ''): never {
+  #reject(node: SyntaxNode, message: string, hint = ''): never {
     throw new ExpressionError(message, node.from, this.#textOf(node), hint);
   }
 
@@ -85,13 +93,13 @@ class Reader {
     return this.#text.slice(from, to);
   }
 
-  #typed(node: SyntaxNode, wanted: readonly ValueType[], suffix: Suffix | null = null): Expression {
+  #readTyped(node: SyntaxNode, allowedTypes: readonly ValueType[], suffix: Suffix | null = null): Expression {
     const expression = this.read(node, suffix);
     const type = typeOf(expression);
-    if (!wanted.includes(type)) {
-      this.#refuse(
+    if (!allowedTypes.includes(type)) {
+      this.#reject(
         node,
-        `here stands ${TYPE_WORDS[type]}, and not ${wanted.map((each) => TYPE_WORDS[each]).join(' or ')}`,
+        `here stands ${TYPE_DESCRIPTIONS[type]}, and not ${allowedTypes.map((each) => TYPE_DESCRIPTIONS[each]).join(' or ')}`,
       );
     }
     return expression;
@@ -101,16 +109,16 @@ class Reader {
     const text = this.#textOf(node).toLowerCase().replaceAll('_', '');
     const [, sign = '', digits = ''] = /^([+-]?)(.*)$/.exec(text)!;
     const ms = digits === '0' ? null : parsePrometheusDuration(digits);
-    const known =
+    const plainValue =
       digits === 'inf' ? Number.POSITIVE_INFINITY : digits === 'nan' ? Number.NaN : Number(digits);
-    const value = ms === null ? known : ms / 1000;
+    const value = ms === null ? plainValue : ms / 1000;
     return sign === '-' ? -value : value;
   }
 
   #duration(node: SyntaxNode): number {
     const text = this.#textOf(node).replace(/\s/g, '');
     const ms = parsePrometheusDuration(text.replace(/^[+-]/, ''));
-    if (ms === null) this.#refuse(node, 'this is no plain span of time', 'write it as 5m, 90s or 1h30m');
+    if (ms === null) this.#reject(node, 'this is no plain span of time', 'write it as 5m, 90s or 1h30m');
     return text.startsWith('-') ? -ms : ms;
   }
 
@@ -135,23 +143,23 @@ class Reader {
   #matcher(node: SyntaxNode): Matcher {
     const [label, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
     if (value === undefined) {
-      // A quoted name alone is that of the metric.
+      // A quoted name without an operator is the metric name.
       return { label: NAME, operator: '=', value: this.#string(label.firstChild ?? label), pattern: null };
     }
-    const wanted = this.#string(value);
+    const matchValue = this.#string(value);
     const sign = this.#textOf(operator) as Matcher['operator'];
-    const named =
+    const labelName =
       label.name === 'QuotedLabelName' ? this.#string(label.firstChild ?? label) : this.#textOf(label);
     return {
-      label: named,
+      label: labelName,
       operator: sign,
-      value: wanted,
-      pattern: sign.includes('~') ? this.#pattern(value, wanted) : null,
+      value: matchValue,
+      pattern: sign.includes('~') ? this.#pattern(value, matchValue) : null,
     };
   }
 
   #pattern(node: SyntaxNode, text: string): RegExp {
-    return anchoredPattern(text) ?? this.#refuse(node, 'sentinelsim cannot read this regular expression');
+    return anchoredPattern(text) ?? this.#reject(node, 'sentinelsim cannot read this regular expression');
   }
 
   #binary(node: SyntaxNode, suffix: Suffix | null): Expression {
@@ -159,19 +167,19 @@ class Reader {
     const [first, sign] = children as [SyntaxNode, SyntaxNode];
     const operator = this.#textOf(sign).toLowerCase();
     const fill = node.getChild('FillModifier');
-    if (fill !== null) this.#refuse(fill, 'sentinelsim does not evaluate fill');
+    if (fill !== null) this.#reject(fill, 'sentinelsim does not evaluate fill');
     const isSet = SET_OPERATORS.includes(operator);
     const types: ValueType[] = isSet ? ['vector'] : ['scalar', 'vector'];
-    const left = this.#typed(first, types);
-    const right = this.#typed(node.lastChild!, types, suffix);
+    const left = this.#readTyped(first, types);
+    const right = this.#readTyped(node.lastChild!, types, suffix);
     const isBool = node.getChild('BoolModifier') !== null;
     const areNumbers = typeOf(left) === 'scalar' && typeOf(right) === 'scalar';
     if (areNumbers && isComparison(operator) && !isBool) {
-      this.#refuse(sign, 'Prometheus compares two numbers only with bool', `write ${operator} bool`);
+      this.#reject(sign, 'Prometheus compares two numbers only with bool', `write ${operator} bool`);
     }
     const matching = this.#matching(node.getChild('MatchingModifierClause'));
     const binary = { kind: 'binary', operator, right, isBool, matching } as const;
-    // -1 ^ 2 is -(1 ^ 2), though the grammar has the sign as part of the number.
+    // -1 ^ 2 means -(1 ^ 2), although the grammar treats the sign as part of the number.
     if (operator === '^' && first.name === 'NumberDurationLiteral' && this.#textOf(first).startsWith('-')) {
       return { kind: 'negative', of: { ...binary, left: { kind: 'number', value: -this.#number(first) } } };
     }
@@ -198,35 +206,35 @@ class Reader {
   #aggregation(node: SyntaxNode): Expression {
     const sign = node.getChild('AggregateOp')!;
     const operator = this.#textOf(sign).toLowerCase();
-    if (!isAggregation(operator)) this.#refuse(sign, `sentinelsim does not evaluate ${operator}`);
+    if (!isAggregation(operator)) this.#reject(sign, `sentinelsim does not evaluate ${operator}`);
     const parameters = childrenOf(node.getChild('FunctionCallBody'));
-    const wanted = WITH_PARAMETER.includes(operator) ? 2 : 1;
-    if (parameters.length !== wanted)
-      this.#refuse(node, `${operator} takes ${wanted === 1 ? 'one parameter' : 'two parameters'}`);
+    const arity = WITH_PARAMETER.includes(operator) ? 2 : 1;
+    if (parameters.length !== arity)
+      this.#reject(node, `${operator} takes ${arity === 1 ? 'one parameter' : 'two parameters'}`);
     const modifier = node.getChild('AggregateModifier');
     return {
       kind: 'aggregation',
       operator,
       isWithout: modifier !== null && modifier.getChild('Without') !== null,
       labels: this.#labels(modifier?.getChild('GroupingLabels') ?? null),
-      parameter: wanted === 2 ? this.#typed(parameters[0]!, ['scalar']) : null,
-      of: this.#typed(parameters.at(-1)!, ['vector']),
+      parameter: arity === 2 ? this.#readTyped(parameters[0]!, ['scalar']) : null,
+      of: this.#readTyped(parameters.at(-1)!, ['vector']),
     };
   }
 
   #call(node: SyntaxNode): Expression {
-    const called = node.getChild('FunctionIdentifier')!;
-    const name = this.#textOf(called);
+    const identifier = node.getChild('FunctionIdentifier')!;
+    const name = this.#textOf(identifier);
     const signature = signatureOf(name);
     if (signature === undefined) {
-      this.#refuse(called, `sentinelsim does not evaluate ${name}()`, suggestion(name, FUNCTION_NAMES));
+      this.#reject(identifier, `sentinelsim does not evaluate ${name}()`, suggestion(name, FUNCTION_NAMES));
     }
     const { takes, optional = 0 } = signature;
-    const given = childrenOf(node.getChild('FunctionCallBody'));
-    if (given.length > takes.length || given.length < takes.length - optional) {
-      this.#refuse(node, `${name}() takes ${takes.length} and not ${given.length} parameters`);
+    const args = childrenOf(node.getChild('FunctionCallBody'));
+    if (args.length > takes.length || args.length < takes.length - optional) {
+      this.#reject(node, `${name}() takes ${takes.length} and not ${args.length} parameters`);
     }
-    const parameters = given.map((each, place) => this.#typed(each, [takes[place]!]));
+    const parameters = args.map((each, index) => this.#readTyped(each, [takes[index]!]));
     return { kind: 'call', name, parameters };
   }
 }
@@ -234,14 +242,14 @@ class Reader {
 const TAKES_SUFFIX = ['VectorSelector', 'MatrixSelector', 'OffsetExpr', 'UnaryExpr', 'BinaryExpr'];
 const unchanged: Suffix = (selector) => selector;
 
-const NOT_EVALUATED: Readonly<Record<string, string>> = {
+const UNSUPPORTED_FEATURES: Readonly<Record<string, string>> = {
   SubqueryExpr: 'subqueries, such as [5m:1m]',
   StepInvariantExpr: 'the @ modifier',
   AnchoredExpr: 'anchored',
   SmoothedExpr: 'smoothed',
 };
 
-const TYPE_WORDS: Readonly<Record<ValueType, string>> = {
+const TYPE_DESCRIPTIONS: Readonly<Record<ValueType, string>> = {
   scalar: 'a number',
   vector: 'a vector',
   range: 'a selector with a range, such as [5m]',
@@ -277,18 +285,18 @@ export function typeOf(expression: Expression): ValueType {
   }
 }
 
-/** @throws ExpressionError for what Prometheus refuses, or sentinelsim does not evaluate. */
+/** @throws ExpressionError if the expression is invalid or not supported. */
 export function parseExpression(text: string): Expression {
   const tree = parser.parse(text);
-  let broken: SyntaxNode | null = null;
+  let errorNode: SyntaxNode | null = null;
   tree.iterate({
     enter: (each) => {
-      if (each.type.isError) broken ??= each.node;
+      if (each.type.isError) errorNode ??= each.node;
     },
   });
-  if (broken !== null) {
-    const { from } = broken as SyntaxNode;
+  if (errorNode !== null) {
+    const { from } = errorNode as SyntaxNode;
     throw new ExpressionError('this is no expression of PromQL', from, text.slice(from, from + 20));
   }
-  return new Reader(text).read(tree.topNode);
+  return new ExpressionReader(text).read(tree.topNode);
 }

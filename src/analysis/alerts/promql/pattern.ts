@@ -1,4 +1,7 @@
-/** Regular expressions as Prometheus reads them (RE2): the whole text has to match. */
+/**
+ * Compiles a Prometheus (RE2) regular expression, which must match the whole text. Null if it cannot be
+ * compiled.
+ */
 export function anchoredPattern(text: string): RegExp | null {
   const [flags = '', letters = ''] = /^\(\?([is]+)\)/.exec(text) ?? [];
   const plain = text.slice(flags.length).replaceAll('(?P<', '(?<');

@@ -1,17 +1,23 @@
-/** `rate`, `increase`, `delta` and their like: how a series has changed within a span. */
+/** The math behind `rate`, `increase`, `delta` and related functions: how a series changed within a range. */
 import type { Samples } from './store.ts';
 
-/** A counter that goes down has begun anew at zero. */
+/**
+ * Returns the change from the first to the last value. A counter that decreases is taken to have reset to
+ * zero.
+ */
 function totalChange(values: readonly number[], isCounter: boolean): number {
   let change = values.at(-1)! - values[0]!;
   if (!isCounter) return change;
-  for (let place = 1; place < values.length; place++) {
-    if (values[place]! < values[place - 1]!) change += values[place - 1]!;
+  for (let index = 1; index < values.length; index++) {
+    if (values[index]! < values[index - 1]!) change += values[index - 1]!;
   }
   return change;
 }
 
-/** Where the samples end near the ends of the span, the change is continued up to them; else by half a step. */
+/**
+ * Returns the change over a range, extrapolated as in Prometheus: to each boundary if a sample is near it,
+ * otherwise by half a sample interval.
+ */
 export function extrapolatedChange(
   { atMs, values }: Samples,
   untilMs: number,
@@ -27,13 +33,15 @@ export function extrapolatedChange(
   if (isCounter && change > 0 && values[0]! >= 0) {
     beforeSec = Math.min(beforeSec, sampledSec * (values[0]! / change));
   }
-  const near = stepSec * 1.1;
+  const thresholdSec = stepSec * 1.1;
   const coveredSec =
-    sampledSec + (beforeSec < near ? beforeSec : stepSec / 2) + (afterSec < near ? afterSec : stepSec / 2);
+    sampledSec +
+    (beforeSec < thresholdSec ? beforeSec : stepSec / 2) +
+    (afterSec < thresholdSec ? afterSec : stepSec / 2);
   return change * (coveredSec / sampledSec);
 }
 
-/** Between the last two samples. */
+/** Returns the change between the last two samples, per second if `isRate`. */
 export function lastChange({ atMs, values }: Samples, isRate: boolean): number | null {
   if (values.length < 2) return null;
   const [before, last] = values.slice(-2) as [number, number];
@@ -42,7 +50,7 @@ export function lastChange({ atMs, values }: Samples, isRate: boolean): number |
   return (last < before ? last : last - before) / spanSec;
 }
 
-/** By least squares: the slope a second, and the value at `atMs`. */
+/** Least-squares fit. Returns the slope per second and the fitted value at `atMs`. */
 export function trend(
   { atMs: times, values }: Samples,
   atMs: number,
@@ -52,7 +60,7 @@ export function trend(
   const xs = times.map((time) => (time - atMs) / 1000);
   const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
   const [x, y] = [sum(xs), sum(values)];
-  const covariance = sum(xs.map((each, place) => each * values[place]!)) - (x * y) / n;
+  const covariance = sum(xs.map((each, index) => each * values[index]!)) - (x * y) / n;
   const variance = sum(xs.map((each) => each * each)) - (x * x) / n;
   const slope = covariance / variance;
   return { slope, value: y / n - (slope * x) / n };

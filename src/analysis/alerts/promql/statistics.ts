@@ -1,22 +1,22 @@
-/** Figures of several numbers, as Prometheus computes them. */
+/** Summary statistics, computed as Prometheus computes them. */
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 
-/** Of the whole population, value by value: a single infinite one does not vary. */
+/** Population variance, computed incrementally (Welford), so that a single infinite value has variance 0. */
 export function variance([first, ...rest]: readonly number[]): number {
   let mean = first!;
   let squares = 0;
-  rest.forEach((value, place) => {
-    const apart = value - mean;
-    mean += apart / (place + 2);
-    squares += apart * (value - mean);
+  rest.forEach((value, index) => {
+    const delta = value - mean;
+    mean += delta / (index + 2);
+    squares += delta * (value - mean);
   });
   return squares / (rest.length + 1);
 }
 
-/** Not-a-number counts only where there is nothing else. */
+/** Returns the maximum. The result is NaN only if all values are NaN. */
 export function greatest(values: readonly number[]): number {
   return values.reduce((best, value) => (value > best || Number.isNaN(best) ? value : best));
 }
@@ -25,13 +25,13 @@ export function least(values: readonly number[]): number {
   return values.reduce((best, value) => (value < best || Number.isNaN(best) ? value : best));
 }
 
-/** Between two neighbours in proportion. */
-export function quantile(share: number, values: readonly number[]): number {
-  if (values.length === 0 || Number.isNaN(share)) return Number.NaN;
-  if (share < 0) return Number.NEGATIVE_INFINITY;
-  if (share > 1) return Number.POSITIVE_INFINITY;
+/** Returns a quantile, interpolating linearly between the two nearest values. */
+export function quantile(fraction: number, values: readonly number[]): number {
+  if (values.length === 0 || Number.isNaN(fraction)) return Number.NaN;
+  if (fraction < 0) return Number.NEGATIVE_INFINITY;
+  if (fraction > 1) return Number.POSITIVE_INFINITY;
   const sorted = [...values].sort((one, other) => one - other);
-  const rank = share * (sorted.length - 1);
+  const rank = fraction * (sorted.length - 1);
   const low = Math.max(0, Math.floor(rank));
   const high = Math.min(sorted.length - 1, low + 1);
   const weight = rank - Math.floor(rank);

@@ -1,16 +1,16 @@
-/** Series as Prometheus has stored them by now. Times are milliseconds after time zero of the run. */
+/** An in-memory store of Prometheus time series. Times are milliseconds after time zero of the run. */
 import type { Selector } from './expression.ts';
 import { keyOf, type Labels, NAME } from './labels.ts';
 
-/** In the order of time. */
+/** A series, with its samples in time order. */
 export interface Series {
   readonly labels: Labels;
   atMs: number[];
-  /** Null: the series has ended here (a stale marker). */
+  /** Null is a staleness marker: the series ends at that time. */
   values: (number | null)[];
 }
 
-/** A value is looked for no further back than this. */
+/** Prometheus' lookback delta: an instant query ignores older samples. */
 const LOOKBACK_MS = 300_000;
 
 export class Store {
@@ -20,7 +20,7 @@ export class Store {
     put(this.seriesOf(labels), value, atMs);
   }
 
-  /** It is there from now on, perhaps without a sample. */
+  /** Returns the series with these labels, creating an empty one if needed. */
   seriesOf(labels: Labels): Series {
     const name = labels[NAME]!;
     let family = this.#byName.get(name);
@@ -41,24 +41,24 @@ export class Store {
     return this.families().flatMap(([, series]) => series);
   }
 
-  /** By the names of their metrics, in the order of the alphabet. */
+  /** Returns all series grouped by metric name, in alphabetical order. */
   families(): [name: string, series: Series[]][] {
     const names = [...this.#byName.keys()].sort();
     return names.map((name) => [name, [...this.#byName.get(name)!.values()]]);
   }
 
-  /** In the order in which they first appeared. */
+  /** Returns the series that match a selector, in order of creation. */
   select({ metric, matchers }: Selector): Series[] {
     const families = metric === null ? [...this.#byName.values()] : [this.#byName.get(metric)];
-    const found: Series[] = [];
+    const selected: Series[] = [];
     for (const family of families) {
       for (const series of family?.values() ?? []) {
         if (matchers.every((matcher) => matches(series.labels[matcher.label] ?? '', matcher))) {
-          found.push(series);
+          selected.push(series);
         }
       }
     }
-    return found;
+    return selected;
   }
 }
 
@@ -73,18 +73,18 @@ function matches(value: string, { operator, value: wanted, pattern }: Selector['
   return pattern!.test(value) === (operator === '=~');
 }
 
-/** The place of the last sample up to `atMs`; -1 when there is none. */
-function lastPlace({ atMs: times }: Series, atMs: number): number {
-  let place = times.length - 1;
-  while (place >= 0 && times[place]! > atMs) place--;
-  return place;
+/** Returns the index of the last sample at or before `atMs`, or -1 if there is none. */
+function lastSampleIndex({ atMs: times }: Series, atMs: number): number {
+  let index = times.length - 1;
+  while (index >= 0 && times[index]! > atMs) index--;
+  return index;
 }
 
-/** The place of the sample that counts at an instant; -1 when the series has none. */
+/** Returns the index of the sample that an instant query at `atMs` sees, or -1 if it sees none. */
 export function currentPlace(series: Series, atMs: number): number {
-  const place = lastPlace(series, atMs);
-  if (place < 0 || series.values[place] === null) return -1;
-  return series.atMs[place]! < atMs - LOOKBACK_MS ? -1 : place;
+  const index = lastSampleIndex(series, atMs);
+  if (index < 0 || series.values[index] === null) return -1;
+  return series.atMs[index]! < atMs - LOOKBACK_MS ? -1 : index;
 }
 
 export interface Samples {
@@ -92,17 +92,20 @@ export interface Samples {
   readonly values: readonly number[];
 }
 
-/** What lies within a span that ends at `atMs`, both ends included, as up to Prometheus 2. */
+/**
+ * Returns the samples in the range that ends at `atMs`. Both ends are inclusive, as in Prometheus 2 and
+ * earlier.
+ */
 export function samplesWithin(series: Series, atMs: number, rangeMs: number): Samples {
-  const found = { atMs: [] as number[], values: [] as number[] };
-  const last = lastPlace(series, atMs);
+  const samples = { atMs: [] as number[], values: [] as number[] };
+  const last = lastSampleIndex(series, atMs);
   let first = last;
   while (first >= 0 && series.atMs[first]! >= atMs - rangeMs) first--;
-  for (let place = first + 1; place <= last; place++) {
-    const value = series.values[place]!;
+  for (let index = first + 1; index <= last; index++) {
+    const value = series.values[index]!;
     if (value === null) continue;
-    found.atMs.push(series.atMs[place]!);
-    found.values.push(value);
+    samples.atMs.push(series.atMs[index]!);
+    samples.values.push(value);
   }
-  return found;
+  return samples;
 }

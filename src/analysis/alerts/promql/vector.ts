@@ -1,4 +1,4 @@
-/** What expressions give: a number, or one value for each of several sets of labels. */
+/** PromQL instant vectors: one value per label set. */
 import { keyOf, type Labels } from './labels.ts';
 
 export interface Sample {
@@ -8,10 +8,13 @@ export interface Sample {
 
 export type Vector = readonly Sample[];
 
-/** Prometheus gives up on such a rule, at this evaluation alone. */
+/** An evaluation error. Prometheus skips the rule for that one evaluation. */
 export class EvaluationError extends Error {}
 
-/** @throws EvaluationError when two samples have the same labels. */
+/**
+ * Returns the vector unchanged.
+ * @throws EvaluationError if two samples have the same labels.
+ */
 export function distinctly(vector: Vector): Vector {
   if (vector.length < 2) return vector;
   const seen = new Set(vector.map(({ labels }) => keyOf(labels)));

@@ -1,4 +1,7 @@
-/** Reads rule files of Prometheus. What Prometheus would refuse is an error; what only sentinelsim does not know, a warning. */
+/**
+ * Reads Prometheus rule files. Anything Prometheus would reject is an error; anything only sentinelsim does
+ * not support is a warning.
+ */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
@@ -11,7 +14,7 @@ import { ExpressionError, parseExpression, typeOf } from '../promql/parse.ts';
 import type { Group, Rule, RuleBook, Unjudged } from './rule.ts';
 import { checkGroups, checkRule } from './soundness.ts';
 
-const KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations'];
+const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations'];
 const GROUP_KEYS = [
   'name',
   'interval',
@@ -22,23 +25,23 @@ const GROUP_KEYS = [
   'partial_response_strategy',
 ];
 
-/** The list of groups: at the top, or below `spec` in an object of Kubernetes. */
-function groupsIn(root: YamlNode): YamlNode | undefined {
+/** Returns the `groups` list: at the top level, or under `spec` in a Kubernetes resource. */
+function findGroupsNode(root: YamlNode): YamlNode | undefined {
   return child(root, 'groups') ?? child(child(root, 'spec'), 'groups');
 }
 
 export function isRuleFile(root: YamlNode): boolean {
-  return groupsIn(root)?.kind === 'list';
+  return findGroupsNode(root)?.kind === 'list';
 }
 
-interface File {
+interface RuleFileContext {
   readonly lines: readonly string[];
   readonly problems: Problems;
   readonly unjudged: Unjudged[];
 }
 
-/** Where a character of a text stands in its file. */
-function placeIn(node: YamlNode, offset: number, lines: readonly string[]): Position {
+/** Converts an offset in a YAML scalar to a position in the file. */
+function positionInScalar(node: YamlNode, offset: number, lines: readonly string[]): Position {
   if (node.kind !== 'scalar') return node.at;
   const { at, text, textColumn } = node;
   const before = text.slice(0, offset).split('\n');
@@ -49,14 +52,14 @@ function placeIn(node: YamlNode, offset: number, lines: readonly string[]): Posi
   if (!isBlock) return { ...at, column: before.length === 1 ? textColumn + offset : at.column };
   const line = at.line + before.length;
   const indent = /^\s*/.exec(lines[line - 1] ?? '')![0].length;
-  const own = /^\s*/.exec(text.split('\n')[before.length - 1]!)![0].length;
-  return { ...at, line, column: indent - own + before.at(-1)!.length + 1 };
+  const textIndent = /^\s*/.exec(text.split('\n')[before.length - 1]!)![0].length;
+  return { ...at, line, column: indent - textIndent + before.at(-1)!.length + 1 };
 }
 
-function expressionIn(node: YamlNode, name: string, file: File): Expression | null {
-  const written = child(node, 'expr');
+function readExpression(node: YamlNode, name: string, file: RuleFileContext): Expression | null {
+  const exprNode = child(node, 'expr');
   const text = childText(node, 'expr') ?? '';
-  if (written === undefined || text.trim() === '') {
+  if (exprNode === undefined || text.trim() === '') {
     addError(file.problems, node.at, `the rule ${name} has no expression`, { expected: 'expr: <PromQL>' });
     return null;
   }
@@ -64,9 +67,9 @@ function expressionIn(node: YamlNode, name: string, file: File): Expression | nu
     return parseExpression(text);
   } catch (error) {
     if (!(error instanceof ExpressionError)) throw error;
-    const { message, found, hint, isSound } = error;
-    const at = placeIn(written, error.offset, file.lines);
-    if (!isSound) addError(file.problems, at, message, { found, hint });
+    const { message, found, hint, isUnsupported } = error;
+    const at = positionInScalar(exprNode, error.offset, file.lines);
+    if (!isUnsupported) addError(file.problems, at, message, { found, hint });
     else {
       addWarning(file.problems, at, `${message}: the rule ${name} is not judged`, { found, hint });
       file.unjudged.push({ name, why: message });
@@ -75,7 +78,7 @@ function expressionIn(node: YamlNode, name: string, file: File): Expression | nu
   }
 }
 
-function labelsIn(node: YamlNode): Labels {
+function readLabels(node: YamlNode): Labels {
   return Object.fromEntries(
     entriesOf(child(node, 'labels')).map(([key, { value }]) => [
       key,
@@ -84,9 +87,9 @@ function labelsIn(node: YamlNode): Labels {
   );
 }
 
-function readRule(node: YamlNode, file: File): Rule[] {
+function readRule(node: YamlNode, file: RuleFileContext): Rule[] {
   const { problems } = file;
-  refuseOthers(node, KEYS, problems);
+  refuseOthers(node, RULE_KEYS, problems);
   checkRule(node, problems);
   const alert = childText(node, 'alert');
   const name = alert ?? childText(node, 'record');
@@ -96,7 +99,7 @@ function readRule(node: YamlNode, file: File): Rule[] {
   }
   const forMs = durationIn(node, 'for', problems) ?? 0;
   const keepFiringForMs = durationIn(node, 'keep_firing_for', problems) ?? 0;
-  const expression = expressionIn(node, name, file);
+  const expression = readExpression(node, name, file);
   if (expression === null) return [];
   if (!['scalar', 'vector'].includes(typeOf(expression))) {
     addError(problems, child(node, 'expr')!.at, `the rule ${name} gives no numbers`, {
@@ -105,19 +108,19 @@ function readRule(node: YamlNode, file: File): Rule[] {
     return [];
   }
   const kind = alert === undefined || alert === null ? 'record' : 'alert';
-  return [{ kind, name, at: node.at, expression, labels: labelsIn(node), forMs, keepFiringForMs }];
+  return [{ kind, name, at: node.at, expression, labels: readLabels(node), forMs, keepFiringForMs }];
 }
 
-const NOT_FOLLOWED = ['limit', 'query_offset'];
+const IGNORED_GROUP_KEYS = ['limit', 'query_offset'];
 
-function readGroup(node: YamlNode, file: File): Group {
+function readGroup(node: YamlNode, file: RuleFileContext): Group {
   const { problems } = file;
   refuseOthers(node, GROUP_KEYS, problems);
-  for (const key of NOT_FOLLOWED) {
+  for (const key of IGNORED_GROUP_KEYS) {
     const value = child(node, key);
     if (value !== undefined) addWarning(problems, value.at, `${key} is not followed here`);
   }
-  const labels = labelsIn(node);
+  const labels = readLabels(node);
   return {
     name: childText(node, 'name') ?? '',
     everyMs: durationIn(node, 'interval', problems),
@@ -127,30 +130,35 @@ function readGroup(node: YamlNode, file: File): Group {
   };
 }
 
-/** Without rules that ask for what nobody tells here: the exporter, Prometheus itself (`up`), and recording rules of any file do. */
-export function withoutStrangers(books: readonly RuleBook[], problems: Problems): RuleBook {
-  const groups = books.flatMap((book) => book.groups);
-  const unjudged = books.flatMap((book) => book.unjudged);
+/**
+ * Merges rule sets and drops, with a warning, rules that use an unavailable metric. Available are the
+ * exporter's metrics, Prometheus' own `up`, and the output of recording rules in any of the files.
+ */
+export function withoutStrangers(ruleSets: readonly RuleBook[], problems: Problems): RuleBook {
+  const groups = ruleSets.flatMap((ruleSet) => ruleSet.groups);
+  const unjudged = ruleSets.flatMap((ruleSet) => ruleSet.unjudged);
   const recorded = groups.flatMap(({ rules }) =>
     rules.filter(({ kind }) => kind === 'record').map(({ name }) => name),
   );
   const known = [...[...EXPORTED].map((name) => `redis_${name}`), 'up', ...recorded];
-  const isJudged = ({ name, at, expression }: Rule) => {
-    const stranger = selectorsOf(expression).find(({ metric }) => metric !== null && !known.includes(metric));
-    if (stranger === undefined) return true;
-    const why = whyUnknown(stranger.metric!, known);
+  const isSupported = ({ name, at, expression }: Rule) => {
+    const unknownSelector = selectorsOf(expression).find(
+      ({ metric }) => metric !== null && !known.includes(metric),
+    );
+    if (unknownSelector === undefined) return true;
+    const why = whyUnknown(unknownSelector.metric!, known);
     addWarning(problems, at, `${why}: the rule ${name} is not judged`);
     unjudged.push({ name, why });
     return false;
   };
-  const judged = groups.map((group) => ({ ...group, rules: group.rules.filter(isJudged) }));
-  return { groups: judged.filter(({ rules }) => rules.length > 0), unjudged };
+  const supported = groups.map((group) => ({ ...group, rules: group.rules.filter(isSupported) }));
+  return { groups: supported.filter(({ rules }) => rules.length > 0), unjudged };
 }
 
 export function readRules(root: YamlNode, text: string, problems: Problems): RuleBook {
-  const file: File = { lines: text.split('\n'), problems, unjudged: [] };
-  const written = itemsOf(groupsIn(root));
-  checkGroups(written, problems);
-  const groups = written.map((each) => readGroup(each, file));
+  const file: RuleFileContext = { lines: text.split('\n'), problems, unjudged: [] };
+  const groupNodes = itemsOf(findGroupsNode(root));
+  checkGroups(groupNodes, problems);
+  const groups = groupNodes.map((each) => readGroup(each, file));
   return { groups, unjudged: file.unjudged };
 }

@@ -1,4 +1,4 @@
-/** Rules as a file of Prometheus has them. Times are milliseconds. */
+/** Types for parsed Prometheus alerting and recording rules. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import type { Expression } from '../promql/expression.ts';
 import type { Labels } from '../promql/labels.ts';
@@ -15,12 +15,12 @@ export interface Rule {
 
 export interface Group {
   readonly name: string;
-  /** Null: as often as Prometheus evaluates where nothing is said. */
+  /** Evaluation interval. Null if the group uses the global one. */
   readonly everyMs: number | null;
   readonly rules: readonly Rule[];
 }
 
-/** A rule that is not judged, and why. */
+/** A rule that sentinelsim cannot evaluate, with the reason. Listed under `unjudged` in the JSON output. */
 export interface Unjudged {
   readonly name: string;
   readonly why: string;

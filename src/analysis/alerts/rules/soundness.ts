@@ -1,9 +1,9 @@
-/** What Prometheus refuses of a rule beside its expression. */
+/** Reports the errors for which Prometheus rejects a rule or group, apart from errors in expressions. */
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, entriesOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { templateProblem } from './template.ts';
 
-const ONLY_OF_ALERTS = ['for', 'keep_firing_for', 'annotations'];
+const ALERT_ONLY_KEYS = ['for', 'keep_firing_for', 'annotations'];
 
 export function checkRule(node: YamlNode, problems: Problems): void {
   const isRecording = child(node, 'record') !== undefined;
@@ -13,7 +13,7 @@ export function checkRule(node: YamlNode, problems: Problems): void {
     });
   }
   for (const [key, { keyAt }] of entriesOf(node)) {
-    if (isRecording && ONLY_OF_ALERTS.includes(key)) {
+    if (isRecording && ALERT_ONLY_KEYS.includes(key)) {
       addError(problems, keyAt, `a recording rule has no ${key}`);
     }
   }
@@ -26,7 +26,7 @@ export function checkRule(node: YamlNode, problems: Problems): void {
   }
 }
 
-/** Two groups of a file with the same name. */
+/** Reports groups of one file that have the same name. */
 export function checkGroups(groups: readonly YamlNode[], problems: Problems): void {
   const names = new Set<string>();
   for (const group of groups) {

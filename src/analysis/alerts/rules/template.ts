@@ -1,4 +1,6 @@
-/** Go templates in labels and annotations: whether Prometheus would take them, and what the plainest of them give. */
+/**
+ * Go templates in labels and annotations: validates them as Prometheus does, and expands the simplest ones.
+ */
 import type { Labels } from '../promql/labels.ts';
 
 const VARIABLES = ['labels', 'externalLabels', 'externalURL', 'value'];
@@ -8,16 +10,16 @@ const FUNCTIONS = [
   ...['toUpper', 'toLower', 'graphLink', 'tableLink', 'sortByLabel', 'stripPort', 'stripDomain', 'humanize'],
   ...['humanize1024', 'humanizeDuration', 'humanizePercentage', 'humanizeTimestamp', 'toTime', 'toDuration'],
   ...['pathPrefix', 'externalURL', 'parseDuration', 'now', 'urlQueryEscape', 'tmpl'],
-  // Of Go's own templates.
+  // Go's built-in template functions.
   ...['and', 'or', 'not', 'call', 'html', 'js', 'urlquery', 'index', 'slice', 'len'],
   ...['print', 'printf', 'println', 'eq', 'ne', 'lt', 'le', 'gt', 'ge'],
 ];
-const WORDS = [...BLOCKS, 'else', 'end', 'template', 'break', 'continue', 'nil', 'true', 'false'];
+const KEYWORDS = [...BLOCKS, 'else', 'end', 'template', 'break', 'continue', 'nil', 'true', 'false'];
 
 const ACTION = /\{\{(?:-\s)?((?:"(?:[^"\\]|\\.)*"|`[^`]*`|[^}"`])*)\}\}/g;
 const QUOTED = /"(?:[^"\\]|\\.)*"|`[^`]*`|\/\*.*?\*\//gs;
 
-/** Why Prometheus refuses the text, or null. */
+/** Returns the reason why Prometheus would reject the template, or null if it is valid. */
 export function templateProblem(text: string): string | null {
   if (text.replace(ACTION, '').includes('{{')) return 'a template is not closed: {{ … }}';
   const actions = [...text.matchAll(ACTION)].map(([, code = '']) => code.replace(QUOTED, ' '));
@@ -32,7 +34,7 @@ export function templateProblem(text: string): string | null {
       }
     }
     for (const [word] of code.matchAll(/(?<![.$\w])[a-zA-Z]\w*/g)) {
-      if (!FUNCTIONS.includes(word) && !WORDS.includes(word)) {
+      if (!FUNCTIONS.includes(word) && !KEYWORDS.includes(word)) {
         return `a template has no function ${word}`;
       }
       if (BLOCKS.includes(word) && !/^\s*-?\s*else\b/.test(code)) depth++;
@@ -42,13 +44,16 @@ export function templateProblem(text: string): string | null {
   return depth === 0 ? null : 'a template has not as many {{ end }} as it needs';
 }
 
-/** As Go writes it. */
+/** Formats a number as Go does. */
 function valueText(value: number): string {
   if (Object.is(value, -0)) return '-0';
   return Number.isFinite(value) || Number.isNaN(value) ? String(value) : `${value > 0 ? '+' : '-'}Inf`;
 }
 
-/** `{{ $labels.instance }}` and `{{ $value }}` in the text of a label, which tells one alert from another. */
+/**
+ * Expands `{{ $labels.instance }}` and `{{ $value }}` in a label value. Labels matter because they
+ * distinguish one alert from another.
+ */
 export function filledIn(text: string, labels: Labels, value: number): string {
   return text.replace(
     /\{\{\s*(?:\$labels|\.Labels)\.(\w+)\s*\}\}|\{\{\s*(?:\$value|\.Value)\s*\}\}/g,

@@ -1,4 +1,4 @@
-/** Outages that an application makes longer than Redis does. */
+/** Outages that last longer for an application than for Redis, because of how the application connects. */
 
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
@@ -20,58 +20,64 @@ import {
   whole,
 } from './outage.ts';
 
-/** What a library does by itself is over by then, or takes minutes. */
-const PATIENCE_MS = 120_000;
-const ASTRAY_MS = 10_000;
+/**
+ * Simulated time for a client library with default options. By then it has either recovered or will take
+ * minutes.
+ */
+const LIBRARY_TIMEOUT_MS = 120_000;
+const REPLICA_WRITES_MS = 10_000;
 
-/** Another master is there long before the application writes to it. */
-function latecomer(run: RunDocument, { application }: FaultContext, what: string): Cost | null {
+/**
+ * Describes a run in which a replica is promoted long before the application writes to it. Null if there was
+ * no promotion.
+ */
+function slowClientCost(run: RunDocument, { application }: FaultContext, cause: string): Cost | null {
   const [first] = promotionsOf(run);
   if (first === undefined) return null;
-  const { ms, isOpen, text: lasts } = gapIn(run);
-  const then = isOpen ? `cannot write for ${lasts}` : `writes again after ${lasts}`;
-  const text = `${what}, ${first.to} takes over after ${span(first.promotedAt!)}, and ${application} ${then}`;
+  const { ms, isOpen, text: duration } = gapIn(run);
+  const effect = isOpen ? `cannot write for ${duration}` : `writes again after ${duration}`;
+  const text = `${cause}, ${first.to} takes over after ${span(first.promotedAt!)}, and ${application} ${effect}`;
   return { text, withoutWritesMs: ms };
 }
 
 export const APPLICATIONS = {
   silence: {
-    course: ({ master, awayMs, timeoutMs }) => {
+    schedule: ({ master, awayMs, timeoutMs }) => {
       const forMs = Math.max(awayMs, timeoutMs);
       return {
         timeline: duringMs(faults.isolate([master]), 0, forMs),
         lastsMs: forMs + 10_000,
-        pauseAtMs: 0,
+        outageStartMs: 0,
         client: { timeoutUs: 1000 * timeoutMs },
       };
     },
-    cost: (run, scene) => latecomer(run, scene, `${scene.master} is cut off`),
+    cost: (run, context) => slowClientCost(run, context, `${context.master} is cut off`),
   },
   'as-it-comes': {
-    course: ({ master, library }) => ({
+    schedule: ({ master, library }) => ({
       timeline: beginAtMs(faults.powerOff([master]), 0),
-      lastsMs: PATIENCE_MS,
-      pauseAtMs: 0,
+      lastsMs: LIBRARY_TIMEOUT_MS,
+      outageStartMs: 0,
       client: { library: { like: library, options: {} } },
     }),
-    cost: (run, scene) => latecomer(run, scene, `the machine of ${scene.master} is gone`),
+    cost: (run, context) => slowClientCost(run, context, `the machine of ${context.master} is gone`),
   },
   'no-answer': {
-    course: ({ nodes, master, awayMs }) => ({
+    schedule: ({ nodes, master, awayMs }) => ({
       timeline: restart([...nodes, master], 0, awayMs),
       lastsMs: awayMs + 10_000,
-      pauseAtMs: 0,
+      outageStartMs: 0,
       client: { discover: nodes },
     }),
-    cost: (run, scene) => {
-      const lost = [...scene.nodes, scene.master];
-      return latecomer(run, scene, `${die(lost)} and ${areBack(lost, scene.awayMs)}`);
+    cost: (run, context) => {
+      const lost = [...context.nodes, context.master];
+      return slowClientCost(run, context, `${die(lost)} and ${areBack(lost, context.awayMs)}`);
     },
   },
   pinned: {
-    course: (scene) => ({
-      ...whole(death({ ...scene, nodes: [scene.master] })),
-      client: { discover: null, connect: scene.master },
+    schedule: (context) => ({
+      ...whole(death({ ...context, nodes: [context.master] })),
+      client: { discover: null, connect: context.master },
     }),
     cost: ({ clients, durationMs }, { master, application }) => {
       const withoutWritesMs = Math.round(totalOutageMs.clippedAtZero(gapsOfAll(clients)));
@@ -82,9 +88,9 @@ export const APPLICATIONS = {
     },
   },
   astray: {
-    course: ({ nodes: [replica = ''] }) => ({
+    schedule: ({ nodes: [replica = ''] }) => ({
       timeline: [],
-      lastsMs: ASTRAY_MS,
+      lastsMs: REPLICA_WRITES_MS,
       client: { discover: null, connect: replica },
     }),
     cost: ({ clients }, { master, nodes }) => {

@@ -1,3 +1,4 @@
+/** All outages that `check` can simulate, by name. */
 import type { OutageName } from '../../../input/lint/fault.ts';
 import { APPLICATIONS } from './applications.ts';
 import { FIRST } from './first.ts';

@@ -1,4 +1,4 @@
-/** Outages of the first master, and of those that watch it. */
+/** Outages of the initial master and of the Sentinels that monitor it. */
 
 import { promotionsOf } from '../../../domain/metrics/figures.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
@@ -20,42 +20,42 @@ import {
   whole,
 } from './outage.ts';
 
-const CRASH_MS = 10_000;
+const FAULT_AT_MS = 10_000;
 const LOOKUP_MS = 1000;
-/** The first attempt at a failover is over so long after down-after. */
+/** Time after down-after-milliseconds by which the first failover attempt has ended. */
 const ATTEMPT_MS = 5000;
-/** For the replicas to copy what a master has that is back. */
-const COPY_MS = 10_000;
+/** Time allowed for the replicas to resync from a restarted master. */
+const RESYNC_MS = 10_000;
 
 export const FIRST = {
   'never-there': {
-    course: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
+    schedule: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
     cost: (run, { master }) => pause(run, `${master} does not start`),
   },
   reboot: {
-    course: (scene) => death({ ...scene, nodes: [...scene.servers, ...scene.sentinels] }),
+    schedule: (context) => death({ ...context, nodes: [...context.servers, ...context.sentinels] }),
     cost: (run, { awayMs }) => pause(run, `the machine is away for ${setting(awayMs)}`),
   },
   death: {
-    isOfFailovers: true,
-    course: death,
-    cost: (run, scene) =>
-      scene.nodes.includes(scene.master)
-        ? untilReplaced(run, scene)
-        : pause(run, `${die(scene.nodes)} and ${areBack(scene.nodes, scene.awayMs)}`),
+    involvesFailover: true,
+    schedule: death,
+    cost: (run, context) =>
+      context.nodes.includes(context.master)
+        ? untilReplaced(run, context)
+        : pause(run, `${die(context.nodes)} and ${areBack(context.nodes, context.awayMs)}`),
   },
   'no-failover': {
-    isOfFailovers: true,
-    course: death,
-    cost: (run, scene) => (promotionsOf(run).length > 0 ? null : untilReplaced(run, scene)),
+    involvesFailover: true,
+    schedule: death,
+    cost: (run, context) => (promotionsOf(run).length > 0 ? null : untilReplaced(run, context)),
   },
   'late-replicas': {
-    isOfFailovers: true,
-    course({ master, servers, downAfterMs }) {
+    involvesFailover: true,
+    schedule({ master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
       const timeline = [...beginAtMs(faults.crash([master]), 0), ...restart(replicas, 0, backMs)];
-      return { timeline, lastsMs: backMs + AFTERMATH_MS, pauseAtMs: 0 };
+      return { timeline, lastsMs: backMs + AFTERMATH_MS, outageStartMs: 0 };
     },
     cost(run, { master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
@@ -64,30 +64,30 @@ export const FIRST = {
     },
   },
   'no-return': {
-    course: (scene) => whole(death(scene)),
-    cost: (run, { master, servers, nodes, awayMs, heir }) => {
+    schedule: (context) => whole(death(context)),
+    cost: (run, { master, servers, nodes, awayMs, nextMaster }) => {
       const [first] = promotionsOf(run);
-      if (first === undefined || (heir !== master && first.to !== heir)) return null;
-      const apart = run.final
+      if (first === undefined || (nextMaster !== master && first.to !== nextMaster)) return null;
+      const unsynced = run.final
         .filter((view) => 'link' in view && view.link !== 'up' && view.node !== first.to)
         .map(({ node }) => node)
         .filter((node) => servers.includes(node));
-      if (apart.length === 0) return null;
-      const lack = `${list(apart)} still ${apart.length === 1 ? 'has' : 'have'} no data`;
+      if (unsynced.length === 0) return null;
+      const description = `${list(unsynced)} still ${unsynced.length === 1 ? 'has' : 'have'} no data`;
       return {
-        text: `${die(nodes)} and ${areBack(nodes, awayMs)}: ${setting(AFTERMATH_MS)} later ${lack} of the new master`,
+        text: `${die(nodes)} and ${areBack(nodes, awayMs)}: ${setting(AFTERMATH_MS)} later ${description} of the new master`,
       };
     },
   },
   restart: {
-    course: ({ master }) => ({
-      timeline: restart([master], CRASH_MS, RESTART_MS),
-      lastsMs: CRASH_MS + COPY_MS,
+    schedule: ({ master }) => ({
+      timeline: restart([master], FAULT_AT_MS, RESTART_MS),
+      lastsMs: FAULT_AT_MS + RESYNC_MS,
     }),
     cost: (run, { master }) => losses(run, `${master} dies and is back after ${setting(RESTART_MS)}`),
   },
   'cut-off': {
-    course: ({ master, awayMs }) => ({
+    schedule: ({ master, awayMs }) => ({
       timeline: duringMs(faults.isolate([master]), 0, awayMs),
       lastsMs: awayMs + 20_000,
       client: { at: master, discover: null, connect: master },
@@ -96,7 +96,7 @@ export const FIRST = {
       losses(run, `${master} is cut off for ${setting(awayMs)}, with an application beside it`),
   },
   stall: {
-    course: ({ master, downAfterMs }) => ({
+    schedule: ({ master, downAfterMs }) => ({
       timeline: duringMs(faults.pause([master]), 0, downAfterMs + 1000),
       lastsMs: downAfterMs + 15_000,
     }),
@@ -107,7 +107,7 @@ export const FIRST = {
     },
   },
   'one-blind': {
-    course: ({ master, nodes, awayMs }) => ({
+    schedule: ({ master, nodes, awayMs }) => ({
       timeline: duringMs(faults.partition([nodes, [master]]), 0, awayMs),
       lastsMs: awayMs,
     }),
@@ -120,38 +120,39 @@ export const FIRST = {
     },
   },
   'name-gone': {
-    isOfFailovers: true,
-    course: (scene) => {
-      const { timeline, ...others } = death(scene);
-      const dns = faults.dnsFailure([scene.master], 1000 * LOOKUP_MS);
+    involvesFailover: true,
+    schedule: (context) => {
+      const { timeline, ...others } = death(context);
+      const dns = faults.dnsFailure([context.master], 1000 * LOOKUP_MS);
       return {
         ...others,
-        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, scene.awayMs)],
+        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, context.awayMs)],
       };
     },
-    cost: (run, scene) => untilReplaced(run, scene, `where a look-up takes ${setting(LOOKUP_MS)} to fail, `),
+    cost: (run, context) =>
+      untilReplaced(run, context, `where a look-up takes ${setting(LOOKUP_MS)} to fail, `),
   },
   emptied: {
-    course: ({ master }) => ({
-      timeline: beginAtMs(faults.flushAll([master]), CRASH_MS),
-      lastsMs: CRASH_MS + 1000,
+    schedule: ({ master }) => ({
+      timeline: beginAtMs(faults.flushAll([master]), FAULT_AT_MS),
+      lastsMs: FAULT_AT_MS + 1000,
     }),
     cost: (run, { master }) => losses(run, `somebody sends FLUSHALL to ${master}`),
   },
   forgotten: {
-    isOfFailovers: true,
-    course: (scene) => {
-      const { timeline, ...others } = death({ ...scene, nodes: [scene.master] });
-      const remove = beginAtMs(faults.removeMaster(scene.nodes, scene.name), 0);
+    involvesFailover: true,
+    schedule: (context) => {
+      const { timeline, ...others } = death({ ...context, nodes: [context.master] });
+      const remove = beginAtMs(faults.removeMaster(context.nodes, context.name), 0);
       return { ...others, timeline: [...remove, ...timeline] };
     },
-    cost: (run, scene) =>
+    cost: (run, context) =>
       promotionsOf(run).length > 0
         ? null
         : untilReplaced(
             run,
-            { ...scene, nodes: [scene.master] },
-            `somebody sends SENTINEL REMOVE to ${list(scene.nodes)}, then `,
+            { ...context, nodes: [context.master] },
+            `somebody sends SENTINEL REMOVE to ${list(context.nodes)}, then `,
           ),
   },
 } as const satisfies Readonly<Record<string, Outage>>;

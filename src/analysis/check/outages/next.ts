@@ -1,4 +1,4 @@
-/** Outages once another server is the master: what only the first one has is missed then. */
+/** Outages after a failover. They expose settings and state that only the initial master has. */
 
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
@@ -21,23 +21,24 @@ import {
   restart,
 } from './outage.ts';
 
-/** By then the next master is in its place. */
-const SWITCH_MS = 20_000;
-/** Any restart takes less. */
-const NOTICED_MS = 2000;
+/** Time by which a planned failover has completed. */
+const FAILOVER_DONE_MS = 20_000;
+/** Minimum downtime worth reporting; an ordinary restart causes less. */
+const MIN_DOWNTIME_MS = 2000;
 const LATER_MS = 10_000;
 
-/** A replica takes over, if somebody is to. */
-const handOver = ({ name, master, heir, sentinels }: FaultContext): TimelineEntry[] =>
-  heir === master ? [] : beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0);
+/** Starts a planned failover, unless the initial master is meant to stay master. */
+const failoverIfNeeded = ({ name, master, nextMaster, sentinels }: FaultContext): TimelineEntry[] =>
+  nextMaster === master ? [] : beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0);
 
-/** Whether the one took over that was to. */
-const isHeirMaster = (run: RunDocument, { master, heir }: FaultContext) =>
-  heir === master || promotionsOf(run)[0]?.to === heir;
+/** Whether the intended server became the master. */
+const isIntendedMaster = (run: RunDocument, { master, nextMaster }: FaultContext) =>
+  nextMaster === master || promotionsOf(run)[0]?.to === nextMaster;
 
-const takesOver = ({ master, heir }: FaultContext) => (heir === master ? '' : `${heir} takes over; `);
+const takeoverText = ({ master, nextMaster }: FaultContext) =>
+  nextMaster === master ? '' : `${nextMaster} takes over; `;
 
-const withServers = (
+const withServerConfig = (
   deployment: Deployment,
   names: readonly string[],
   config: Partial<RedisNode['config']>,
@@ -50,126 +51,146 @@ const withServers = (
 
 export const NEXT = {
   'new-master-restarts': {
-    isOfFailovers: true,
-    course: ({ sentinels, name }) => ({
+    involvesFailover: true,
+    schedule: ({ sentinels, name }) => ({
       timeline: [
         ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
-        ...restart(['@master'], SWITCH_MS, RESTART_MS),
+        ...restart(['@master'], FAILOVER_DONE_MS, RESTART_MS),
       ],
-      lastsMs: SWITCH_MS + 2 * AFTERMATH_MS,
-      pauseAtMs: SWITCH_MS,
+      lastsMs: FAILOVER_DONE_MS + 2 * AFTERMATH_MS,
+      outageStartMs: FAILOVER_DONE_MS,
     }),
     cost: (run) => {
       const to = promotionsOf(run)[0]?.to ?? '';
-      // Of several masters the role means the first.
-      if (!run.actions.some(({ do: verb, args }) => verb === 'kill' && args.flat().includes(to))) return null;
-      const cost = pause(run, `${to} takes over, and restarts ${setting(SWITCH_MS)} later`, {
-        fromMs: SWITCH_MS,
+      // With several masters, `@master` refers to the first one, so the restart may have hit another server.
+      if (!run.actions.some(({ do: action, args }) => action === 'kill' && args.flat().includes(to)))
+        return null;
+      const cost = pause(run, `${to} takes over, and restarts ${setting(FAILOVER_DONE_MS)} later`, {
+        fromMs: FAILOVER_DONE_MS,
       });
-      return cost.withoutWritesMs! < NOTICED_MS ? null : cost;
+      return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
     },
   },
   'new-master-forgets': {
-    isOfFailovers: true,
-    course: (scene) => ({
-      timeline: [...handOver(scene), ...restart([scene.heir], SWITCH_MS, RESTART_MS)],
-      lastsMs: SWITCH_MS + LATER_MS,
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...restart([context.nextMaster], FAILOVER_DONE_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + LATER_MS,
     }),
-    cost: (run, scene) =>
-      isHeirMaster(run, scene)
-        ? losses(run, `${scene.heir} takes over, dies and is back after ${setting(RESTART_MS)}`)
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? losses(run, `${context.nextMaster} takes over, dies and is back after ${setting(RESTART_MS)}`)
         : null,
   },
   'new-master-cut-off': {
-    isOfFailovers: true,
-    course: (scene) => ({
-      timeline: [...handOver(scene), ...duringMs(faults.isolate([scene.heir]), SWITCH_MS, scene.awayMs)],
-      lastsMs: SWITCH_MS + scene.awayMs + 20_000,
-      client: { at: scene.heir, discover: null, connect: scene.heir, fromUs: 1000 * (SWITCH_MS - 2000) },
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...duringMs(faults.isolate([context.nextMaster]), FAILOVER_DONE_MS, context.awayMs),
+      ],
+      lastsMs: FAILOVER_DONE_MS + context.awayMs + 20_000,
+      client: {
+        at: context.nextMaster,
+        discover: null,
+        connect: context.nextMaster,
+        fromUs: 1000 * (FAILOVER_DONE_MS - 2000),
+      },
     }),
-    cost: (run, scene) =>
-      isHeirMaster(run, scene)
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
         ? losses(
             run,
-            `${scene.heir} takes over and is cut off for ${setting(scene.awayMs)}, with an application beside it`,
+            `${context.nextMaster} takes over and is cut off for ${setting(context.awayMs)}, with an application beside it`,
           )
         : null,
   },
   'new-master-dies': {
-    isOfFailovers: true,
-    course: ({ master, heir, awayMs }) => ({
+    involvesFailover: true,
+    schedule: ({ master, nextMaster, awayMs }) => ({
       timeline: [
         ...beginAtMs(faults.crash([master]), 0),
-        ...beginAtMs(faults.crash([heir]), awayMs),
+        ...beginAtMs(faults.crash([nextMaster]), awayMs),
         ...endAtMs(faults.crash([master]), awayMs + LATER_MS),
       ],
       lastsMs: awayMs + LATER_MS + 2 * AFTERMATH_MS,
     }),
-    cost(run, scene) {
-      const { master, heir, awayMs } = scene;
-      if (!isHeirMaster(run, scene)) return null;
-      const what = `${master} dies, ${heir} takes over and dies ${setting(awayMs)} later; ${master} is back after ${setting(awayMs + LATER_MS)}`;
-      return losses(run, what) ?? pause(run, what);
+    cost(run, context) {
+      const { master, nextMaster, awayMs } = context;
+      if (!isIntendedMaster(run, context)) return null;
+      const cause = `${master} dies, ${nextMaster} takes over and dies ${setting(awayMs)} later; ${master} is back after ${setting(awayMs + LATER_MS)}`;
+      return losses(run, cause) ?? pause(run, cause);
     },
   },
   'shared-folder': {
-    // What the other one saved last is all that is there: as if the master had saved at that instant, and never again.
-    changed: (deployment, { heir }) => withServers(deployment, [heir], { appendonly: false, save: [] }),
-    course: (scene) => ({
+    // Only the other server's last save survives in the folder. This is modelled as the master saving once at
+    // that instant and never again.
+    modifyDeployment: (deployment, { nextMaster }) =>
+      withServerConfig(deployment, [nextMaster], { appendonly: false, save: [] }),
+    schedule: (context) => ({
       timeline: [
-        ...handOver(scene),
-        { atUs: 1000 * SWITCH_MS, verb: { do: 'command', target: [scene.heir], words: ['SAVE'] } },
-        ...beginAtMs(faults.crash(scene.nodes), SWITCH_MS),
-        ...restart([scene.heir], SWITCH_MS + LATER_MS, RESTART_MS),
+        ...failoverIfNeeded(context),
+        {
+          atUs: 1000 * FAILOVER_DONE_MS,
+          verb: { do: 'command', target: [context.nextMaster], words: ['SAVE'] },
+        },
+        ...beginAtMs(faults.crash(context.nodes), FAILOVER_DONE_MS),
+        ...restart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, RESTART_MS),
       ],
-      lastsMs: SWITCH_MS + 2 * LATER_MS,
+      lastsMs: FAILOVER_DONE_MS + 2 * LATER_MS,
     }),
-    cost: (run, scene) =>
-      isHeirMaster(run, scene)
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
         ? losses(
             run,
-            `${takesOver(scene)}${die(scene.nodes)}, and ${setting(LATER_MS)} later ${scene.heir} restarts`,
+            `${takeoverText(context)}${die(context.nodes)}, and ${setting(LATER_MS)} later ${context.nextMaster} restarts`,
           )
         : null,
   },
   'made-anew': {
-    changed: (deployment, { nodes }) => withServers(deployment, nodes, { appendonly: false, save: [] }),
-    course: (scene) => ({
+    modifyDeployment: (deployment, { nodes }) =>
+      withServerConfig(deployment, nodes, { appendonly: false, save: [] }),
+    schedule: (context) => ({
       timeline: [
-        ...handOver(scene),
-        ...restart([...scene.servers, ...scene.sentinels], SWITCH_MS, RESTART_MS),
+        ...failoverIfNeeded(context),
+        ...restart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, RESTART_MS),
       ],
-      lastsMs: SWITCH_MS + AFTERMATH_MS,
+      lastsMs: FAILOVER_DONE_MS + AFTERMATH_MS,
     }),
-    cost: (run, scene) =>
-      isHeirMaster(run, scene) ? losses(run, `${takesOver(scene)}all containers are made anew`) : null,
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? losses(run, `${takeoverText(context)}all containers are made anew`)
+        : null,
   },
   moved: {
-    changed(deployment, { nodes }) {
+    modifyDeployment(deployment, { nodes }) {
       const addresses = new Map([...deployment.addresses].filter(([name]) => !nodes.includes(name)));
       return { ...deployment, addresses };
     },
-    course: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
+    schedule: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
     cost: (run, { nodes }) => {
       const cost = pause(run, `${list(nodes)} has another address after a restart`);
-      return cost.withoutWritesMs! < NOTICED_MS ? null : cost;
+      return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
     },
   },
   'sentinels-restart': {
-    isOfFailovers: true,
-    course: (scene) => ({
-      timeline: [...handOver(scene), ...restart(scene.nodes, SWITCH_MS, RESTART_MS)],
-      lastsMs: SWITCH_MS + RESTART_MS + AFTERMATH_MS,
-      pauseAtMs: SWITCH_MS,
-      client: { fromUs: 1000 * (SWITCH_MS + RESTART_MS) },
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [...failoverIfNeeded(context), ...restart(context.nodes, FAILOVER_DONE_MS, RESTART_MS)],
+      lastsMs: FAILOVER_DONE_MS + RESTART_MS + AFTERMATH_MS,
+      outageStartMs: FAILOVER_DONE_MS,
+      client: { fromUs: 1000 * (FAILOVER_DONE_MS + RESTART_MS) },
     }),
     cost: (run, { nodes }) => {
       const [first] = promotionsOf(run);
       const { ms, text } = gapIn(run);
-      if (first === undefined || ms < NOTICED_MS) return null;
-      const then = `who connects then cannot write for ${text}`;
+      if (first === undefined || ms < MIN_DOWNTIME_MS) return null;
+      const effect = `who connects then cannot write for ${text}`;
       return {
-        text: `${first.to} takes over, and ${list(nodes)} ${nodes.length === 1 ? 'restarts' : 'restart'}: ${then}`,
+        text: `${first.to} takes over, and ${list(nodes)} ${nodes.length === 1 ? 'restarts' : 'restart'}: ${effect}`,
         withoutWritesMs: ms,
       };
     },

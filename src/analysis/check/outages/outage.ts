@@ -1,4 +1,7 @@
-/** An outage that findings are about: what happens to whom, and how a run tells what it cost. */
+/**
+ * Types and helpers for defining an outage: the faults to inject, and how to read their cost from the run
+ * result.
+ */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
@@ -10,22 +13,22 @@ import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
 import type { Cost } from '../../../input/lint/fault.ts';
 import { count, list, setting, span } from '../../../util/text/numbers.ts';
 
-/** Whom it befalls. */
+/** The nodes and parameters that an outage is simulated with. */
 export interface FaultContext {
-  /** As its Sentinels call it. */
+  /** The master's name in the Sentinel configuration. */
   readonly name: string;
   readonly master: string;
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];
   readonly downAfterMs: number;
-  /** Long enough to be replaced. */
+  /** How long a failed node stays down: long enough for a failover. */
   readonly awayMs: number;
-  /** Who is lost. */
+  /** The nodes that fail. */
   readonly nodes: readonly string[];
-  /** The replica that takes over, where that matters; else the master. */
-  readonly heir: string;
+  /** The replica to promote, for outages that need a particular one; otherwise the initial master. */
+  readonly nextMaster: string;
   readonly application: string;
-  /** How long it waits for an answer. */
+  /** The application's command timeout. */
   readonly timeoutMs: number;
   readonly library: string;
 }
@@ -33,35 +36,41 @@ export interface FaultContext {
 export interface FaultSchedule {
   readonly timeline: readonly TimelineEntry[];
   readonly lastsMs: number;
-  /** From then on nobody can write: the run has told all as soon as somebody can again. */
-  readonly pauseAtMs?: number;
-  /** What the application does otherwise than to ask the Sentinels, from a machine of its own. */
+  /** When writes start to fail. If set, the run stops as soon as writes succeed again. */
+  readonly outageStartMs?: number;
+  /**
+   * Overrides for the application, which by default runs on its own machine and finds the master through the
+   * Sentinels.
+   */
   readonly client?: Partial<ClientPlan>;
 }
 
 export interface Outage {
-  /** Where the master is lost and nobody takes over anyway, it has nothing to say. */
-  readonly isOfFailovers?: true;
-  /** What the deployment has become by then. */
-  readonly changed?: (deployment: Deployment, scene: FaultContext) => Deployment;
-  readonly course: (scene: FaultContext) => FaultSchedule;
-  /** Null: the run showed nothing of what the rule is about. */
-  readonly cost: (run: RunDocument, scene: FaultContext) => Cost | null;
+  /**
+   * Set if the outage involves a failover. It is skipped if another finding has shown that no failover
+   * happens anyway.
+   */
+  readonly involvesFailover?: true;
+  /** Changes the deployment to the state that the outage assumes. */
+  readonly modifyDeployment?: (deployment: Deployment, context: FaultContext) => Deployment;
+  readonly schedule: (context: FaultContext) => FaultSchedule;
+  /** Reads the cost from the run result. Null if the run did not show the problem. */
+  readonly cost: (run: RunDocument, context: FaultContext) => Cost | null;
 }
 
-/** The scheduling functions of the fault catalogue, with times in ms. */
+/** The scheduling functions of the fault catalogue, with times in milliseconds. */
 export const beginAtMs = (fault: Fault, atMs: number): TimelineEntry[] => beginAt(fault, 1000 * atMs);
 export const endAtMs = (fault: Fault, atMs: number): TimelineEntry[] => endAt(fault, 1000 * atMs);
 export const duringMs = (fault: Fault, atMs: number, forMs: number): TimelineEntry[] =>
   during(fault, 1000 * atMs, 1000 * forMs);
 
-/** Nodes crash, and start again `afterMs` later. */
+/** Crashes the nodes at `atMs` and restarts them `afterMs` later. */
 export const restart = (target: readonly string[], atMs: number, afterMs: number): TimelineEntry[] =>
   duringMs(crash(target), atMs, afterMs);
 
-/** For what comes of a node that is back. */
+/** How long a run continues after a node has returned, to observe the effects. */
 export const AFTERMATH_MS = 30_000;
-/** Docker starts a container again at once. */
+/** Time that Docker takes to restart a crashed container. */
 export const RESTART_MS = 500;
 
 export const die = (nodes: readonly string[]) => `${list(nodes)} ${nodes.length === 1 ? 'dies' : 'die'}`;
@@ -74,53 +83,64 @@ export const inSeconds = (ms: number) => `${Math.floor(ms / 1000)} s`;
 export function death({ nodes, master, awayMs }: FaultContext): FaultSchedule {
   const timeline = restart(nodes, 0, awayMs);
   const lastsMs = awayMs + AFTERMATH_MS;
-  return nodes.includes(master) ? { timeline, lastsMs, pauseAtMs: 0 } : { timeline, lastsMs };
+  return nodes.includes(master) ? { timeline, lastsMs, outageStartMs: 0 } : { timeline, lastsMs };
 }
 
-/** To its end, whatever it has told by then. */
+/** Removes the early stop from a schedule, so that the run continues to its end. */
 export const whole = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({ timeline, lastsMs });
 
-interface Pause {
+interface DowntimeOptions {
   readonly fromMs?: number;
-  /** The master dies, and there is no failover. */
-  readonly isInVain?: boolean;
+  /** Set if the master crashed and no failover happened. */
+  readonly isWithoutFailover?: boolean;
 }
 
-interface Gap {
+interface WriteOutage {
   readonly ms: number;
-  /** At the end nobody can write yet. */
+  /** Whether writes were still failing at the end of the run. */
   readonly isOpen: boolean;
   readonly text: string;
 }
 
-/** The longest time without writes, of those that end after an instant. */
-export function gapIn({ clients, durationMs }: RunDocument, fromMs = 0): Gap {
+/** Returns the longest write outage among those that end after `fromMs`. */
+export function gapIn({ clients, durationMs }: RunDocument, fromMs = 0): WriteOutage {
   const gaps = gapsEndingAfter(gapsOfAll(clients), fromMs);
   const ms = Math.round(longestOutageMs.wholeGap(gaps));
   const isOpen = gaps.some(([, to]) => to >= durationMs);
   return { ms, isOpen, text: isOpen ? `over ${inSeconds(ms)}` : span(ms) };
 }
 
-export function pause(run: RunDocument, what: string, { fromMs = 0, isInVain = false }: Pause = {}): Cost {
+export function pause(
+  run: RunDocument,
+  cause: string,
+  { fromMs = 0, isWithoutFailover = false }: DowntimeOptions = {},
+): Cost {
   const { ms, text } = gapIn(run, fromMs);
-  const isAll = run.clients.every(({ acked }) => acked === 0);
-  const then = isAll
+  const hasNoAcks = run.clients.every(({ acked }) => acked === 0);
+  const effect = hasNoAcks
     ? `not one write is accepted in ${inSeconds(run.durationMs)}`
     : `nobody can write for ${text}`;
-  return { text: `${what}: ${isInVain ? 'nobody takes over, and ' : ''}${then}`, withoutWritesMs: ms };
+  return {
+    text: `${cause}: ${isWithoutFailover ? 'nobody takes over, and ' : ''}${effect}`,
+    withoutWritesMs: ms,
+  };
 }
 
-/** Of a master that dies, the time until another one is there, or until it is back. */
-export function untilReplaced(run: RunDocument, { nodes, awayMs }: FaultContext, how = ''): Cost {
-  const isInVain = promotionsOf(run).length === 0;
-  return pause(run, `${how}${die(nodes)}${isInVain ? ` and ${areBack(nodes, awayMs)}` : ''}`, { isInVain });
+/**
+ * Returns the downtime after a master crash: until a replica is promoted, or else until the master returns.
+ */
+export function untilReplaced(run: RunDocument, { nodes, awayMs }: FaultContext, prefix = ''): Cost {
+  const isWithoutFailover = promotionsOf(run).length === 0;
+  return pause(run, `${prefix}${die(nodes)}${isWithoutFailover ? ` and ${areBack(nodes, awayMs)}` : ''}`, {
+    isWithoutFailover,
+  });
 }
 
-export function losses(run: RunDocument, what: string): Cost | null {
+export function losses(run: RunDocument, cause: string): Cost | null {
   const lostWrites = lostWritesOf(run.clients) ?? 0;
   if (lostWrites === 0) return null;
   const acked = run.clients.reduce((sum, client) => sum + client.acked, 0);
   const lost =
     lostWrites === acked ? `all ${count(acked, 'write')}` : count(lostWrites, 'acknowledged write');
-  return { text: `${what}: ${lost} ${lostWrites === 1 ? 'is' : 'are'} lost`, lostWrites };
+  return { text: `${cause}: ${lost} ${lostWrites === 1 ? 'is' : 'are'} lost`, lostWrites };
 }

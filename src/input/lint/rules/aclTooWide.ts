@@ -12,11 +12,11 @@ export const aclTooWide: UnplayedRule = {
   unplayed: 'needs-an-intruder',
   find: ({ groups }) =>
     groups.flatMap((group) => {
-      const watcher = unlimitedWatcher(group);
-      if (watcher === undefined) return [];
-      const message = `${nameOf(watcher.sentinel)} may do everything at ${nameOf(group.master)}, and needs little of it.`;
+      const monitor = unlimitedWatcher(group);
+      if (monitor === undefined) return [];
+      const message = `${nameOf(monitor.sentinel)} may do everything at ${nameOf(group.master)}, and needs little of it.`;
       return [
-        { at: settingOf(watcher, 'auth-user'), message, mend: `a user with the rules: ${SENTINEL_RULES}` },
+        { at: settingOf(monitor, 'auth-user'), message, fix: `a user with the rules: ${SENTINEL_RULES}` },
       ];
     }),
 };

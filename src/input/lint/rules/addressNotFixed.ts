@@ -13,17 +13,17 @@ export const addressNotFixed: PlayedRule = {
     'After a restart another container may have it: Sentinels and replicas look for the master in the wrong place.',
   mend: 'ipv4_address for the nodes; from Redis 6.2 on names will do, too.',
   source: 'createSentinelAddr; address management of Docker',
-  find: (site) => {
-    const { draft, compose } = site;
+  find: (context) => {
+    const { draft, compose } = context;
     if (compose === null) return [];
-    const said = saidOf(site, 'address-not-fixed');
-    const [group] = site.groups;
+    const loadHits = saidOf(context, 'address-not-fixed');
+    const [group] = context.groups;
     const nodes = group === undefined ? [] : [nameOf(group.master)];
-    if (said.length > 0) return about(said, { outage: 'moved', group, nodes });
+    if (loadHits.length > 0) return about(loadHits, { outage: 'moved', group, nodes });
     const addressesOf = (name: string) => [...(compose.origins.get(name)?.place.addresses.values() ?? [])];
     const lines = [
-      ...site.watches.flatMap(({ watchers }) =>
-        watchers.map(({ sentinel, master, at }) => ({ from: sentinel, place: master, at })),
+      ...context.monitorSets.flatMap(({ monitors }) =>
+        monitors.map(({ sentinel, master, at }) => ({ from: sentinel, place: master, at })),
       ),
       ...draft.redis.flatMap((replica) => {
         const { replicaof } = replica.node.config;
@@ -36,13 +36,15 @@ export const addressNotFixed: PlayedRule = {
       const { host } = place;
       const to = redisAt(draft, place, from.node.name);
       if (to === undefined || isLoopback(host)) continue;
-      const loose = addressesOf(nameOf(to)).filter(({ isFixed }) => !isFixed);
-      if (loose.some(({ address }) => address === host) && isWritten(site, host, at)) {
+      const dynamicAddresses = addressesOf(nameOf(to)).filter(({ isFixed }) => !isFixed);
+      if (dynamicAddresses.some(({ address }) => address === host) && isWritten(context, host, at)) {
         const message = `${host} is ${nameOf(to)} only by chance: Docker may give it to another container at the next start.`;
-        return [{ at, message, fault: { outage: 'moved', group: groupWith(site, to), nodes: [nameOf(to)] } }];
+        return [
+          { at, message, fault: { outage: 'moved', group: groupWith(context, to), nodes: [nameOf(to)] } },
+        ];
       }
       if (
-        loose.length > 0 &&
+        dynamicAddresses.length > 0 &&
         !isNumeric(host) &&
         from.node.kind === 'sentinel' &&
         resolvesOnce(from.node.server)

@@ -2,7 +2,7 @@ import { setting } from '../../../util/text/numbers.ts';
 import type { UnplayedRule } from '../rule.ts';
 import { lineOf, nameOf } from '../site.ts';
 
-const USUAL_BYTES = 1_048_576;
+const DEFAULT_BACKLOG_BYTES = 1_048_576;
 const RATE_BYTES_PER_SEC = 100_000;
 
 export const backlogSmall: UnplayedRule = {
@@ -16,7 +16,7 @@ export const backlogSmall: UnplayedRule = {
   find: ({ groups }) =>
     groups.flatMap(({ master }) => {
       const { replBacklogSizeBytes: bytes } = master.node.config;
-      if (bytes >= USUAL_BYTES) return [];
+      if (bytes >= DEFAULT_BACKLOG_BYTES) return [];
       const lastsMs = Math.round(bytes / RATE_BYTES_PER_SEC) * 1000;
       const message = `The backlog of ${nameOf(master)} lasts ${setting(lastsMs)} at 100 kB of writes a second: a replica that is away for longer copies all data anew.`;
       return [{ at: lineOf(master, 'repl-backlog-size'), message }];

@@ -9,5 +9,6 @@ export const badDirective: PlayedRule = {
   costs: 'The server does not start.',
   mend: 'Write the line as the server wants it.',
   source: 'loadServerConfigFromString, sentinelHandleConfiguration',
-  find: (site) => about(oncePerMessage(saidOf(site, 'bad-directive')), missing(site, refusedIn(site))),
+  find: (context) =>
+    about(oncePerMessage(saidOf(context, 'bad-directive')), missing(context, refusedIn(context))),
 };

@@ -11,46 +11,61 @@ export const clientNotFollowing: PlayedRule = {
   costs: 'The failover works, and the application stays down.',
   mend: 'A client library that asks Sentinels, and all of their addresses.',
   source: 'Redis documentation, "Guidelines for Redis clients with support for Redis Sentinel"; R-CLI-4',
-  find: (site) => {
-    const told = toldTo(site);
-    const servers = watchedServers(site);
-    const pinned = pinnedIn(site);
-    const isSentinel = (name: string) => site.draft.sentinels.some((each) => nameOf(each) === name);
-    const services = [...new Set(told.map(({ service }) => service))];
+  find: (context) => {
+    const endpoints = toldTo(context);
+    const servers = watchedServers(context);
+    const pinned = pinnedIn(context);
+    const isSentinel = (name: string) => context.draft.sentinels.some((each) => nameOf(each) === name);
+    const services = [...new Set(endpoints.map(({ service }) => service))];
     return services.flatMap((service): readonly PlayedHit[] => {
-      const own = told.filter((each) => each.service === service);
-      const sentinels = new Set(own.flatMap(({ nodes }) => nodes).filter(isSentinel));
-      const fixed = pinned.find((each) => each.service === service);
-      if (fixed !== undefined) {
-        const alike = pinned.filter(({ address }) => address === fixed.address);
-        if (alike[0] !== fixed) return [];
-        const names = list(alike.map((each) => each.service.name));
+      const serviceEndpoints = endpoints.filter((each) => each.service === service);
+      const sentinels = new Set(serviceEndpoints.flatMap(({ nodes }) => nodes).filter(isSentinel));
+      const pinnedEndpoint = pinned.find((each) => each.service === service);
+      if (pinnedEndpoint !== undefined) {
+        const sameAddress = pinned.filter(({ address }) => address === pinnedEndpoint.address);
+        if (sameAddress[0] !== pinnedEndpoint) return [];
+        const names = list(sameAddress.map((each) => each.service.name));
         const message =
-          alike.length === 1
-            ? `${names} knows only ${fixed.address}: when another Redis takes over, it goes on asking that one.`
-            : `${names} know only ${fixed.address}: when another Redis takes over, they go on asking that one.`;
-        const group = site.groups.find((each) => fixed.nodes.includes(nameOf(each.master)));
-        return [{ at: fixed.at, message, fault: { outage: 'pinned', group, application: service.name } }];
+          sameAddress.length === 1
+            ? `${names} knows only ${pinnedEndpoint.address}: when another Redis takes over, it goes on asking that one.`
+            : `${names} know only ${pinnedEndpoint.address}: when another Redis takes over, they go on asking that one.`;
+        const group = context.groups.find((each) => pinnedEndpoint.nodes.includes(nameOf(each.master)));
+        return [
+          { at: pinnedEndpoint.at, message, fault: { outage: 'pinned', group, application: service.name } },
+        ];
       }
-      const only = own.find(({ nodes }) => nodes.some(isSentinel));
-      const isApart = (name: string) => {
-        const there = site.compose?.origins.get(name)?.place.service.networks ?? [];
-        return !there.some(({ network }) => service.networks.some((each) => each.network === network));
+      const sentinelEndpoint = serviceEndpoints.find(({ nodes }) => nodes.some(isSentinel));
+      const isOnOtherNetwork = (name: string) => {
+        const serverNetworks = context.compose?.origins.get(name)?.place.service.networks ?? [];
+        return !serverNetworks.some(({ network }) =>
+          service.networks.some((each) => each.network === network),
+        );
       };
-      if (servers.size > 0 && service.networks.length > 0 && [...servers].every(isApart)) {
+      if (servers.size > 0 && service.networks.length > 0 && [...servers].every(isOnOtherNetwork)) {
         const message = `${service.name} asks Sentinels, and is on no network of the servers that they name: it reaches no master.`;
-        return [{ at: own[0]!.at, message, mend: 'put it on the network of the servers', fault: null }];
+        return [
+          { at: serviceEndpoints[0]!.at, message, fix: 'put it on the network of the servers', fault: null },
+        ];
       }
-      if (sentinels.size !== 1 || site.draft.sentinels.length < 2) return [];
-      const message = `${service.name} knows one Sentinel only, ${only!.address}: while that one is down, it finds no master.`;
+      if (sentinels.size !== 1 || context.draft.sentinels.length < 2) return [];
+      const message = `${service.name} knows one Sentinel only, ${sentinelEndpoint!.address}: while that one is down, it finds no master.`;
       const nodes = [...sentinels];
-      const watched = site.groups.filter(({ watchers }) =>
-        watchers.some(({ sentinel }) => nodes.includes(nameOf(sentinel))),
+      const monitoredGroups = context.groups.filter(({ monitors }) =>
+        monitors.some(({ sentinel }) => nodes.includes(nameOf(sentinel))),
       );
-      const given = [...service.environment.values()];
-      const group = watched.find(({ watchers }) => given.includes(watchers[0]!.master.name)) ?? watched[0];
+      const variableValues = [...service.environment.values()];
+      const group =
+        monitoredGroups.find(({ monitors }) => variableValues.includes(monitors[0]!.master.name)) ??
+        monitoredGroups[0];
       const fault: Fault = { outage: 'no-answer', group, nodes, application: service.name };
-      return [{ at: only!.at, message, mend: `give it all ${site.draft.sentinels.length} Sentinels`, fault }];
+      return [
+        {
+          at: sentinelEndpoint!.at,
+          message,
+          fix: `give it all ${context.draft.sentinels.length} Sentinels`,
+          fault,
+        },
+      ];
     });
   },
 };

@@ -12,18 +12,18 @@ export const clientTimeout: PlayedRule = {
     'A master that falls silent is replaced, and the application still waits for the answer of the old one.',
   mend: 'A time-out of a second or two.',
   source: 'docs/clients.md, recorded and simulated',
-  find: (site) => {
-    const told = toldTo(site);
-    const services = [...new Set(told.map(({ service }) => service))];
+  find: (context) => {
+    const endpoints = toldTo(context);
+    const services = [...new Set(endpoints.map(({ service }) => service))];
     return services.flatMap((service) => {
       const timeout = timeoutOf(service);
-      const nodes = told.filter((each) => each.service === service).flatMap((each) => each.nodes);
-      const group = site.groups.find((each) =>
-        [...serversOf(each), ...each.watchers.map(({ sentinel }) => sentinel)].some((node) =>
+      const nodes = endpoints.filter((each) => each.service === service).flatMap((each) => each.nodes);
+      const group = context.groups.find((each) =>
+        [...serversOf(each), ...each.monitors.map(({ sentinel }) => sentinel)].some((node) =>
           nodes.includes(nameOf(node)),
         ),
       );
-      const downAfterMs = Math.max(...(group?.watchers ?? []).map(({ master }) => master.downAfterMs));
+      const downAfterMs = Math.max(...(group?.monitors ?? []).map(({ master }) => master.downAfterMs));
       if (timeout === null || downAfterMs <= 0 || timeout.ms <= downAfterMs) return [];
       const message = `${service.name} waits up to ${setting(timeout.ms)} for an answer of Redis, and the Sentinels replace a silent master after ${setting(downAfterMs)}: it goes on waiting for the old one.`;
       return [

@@ -12,16 +12,17 @@ export const clientsOutsideDocker: UnplayedRule = {
   source: 'Redis documentation, "Sentinel, Docker, NAT, and possible issues"',
   unplayed: 'outside-of-redis',
   find: ({ groups, draft, compose }) =>
-    groups.flatMap(({ watchers, master }) => {
-      const open = watchers.find(({ sentinel, master: { host, port } }) => {
-        const isOfMachine = compose?.origins.get(nameOf(sentinel))?.place.machine !== undefined;
-        const isKnown = (isOfMachine || draft.wiring.published.has(`${host}:${port}`)) && !isLoopback(host);
-        return !isKnown && exposureOf(compose, sentinel) === 'everybody';
+    groups.flatMap(({ monitors, master }) => {
+      const exposed = monitors.find(({ sentinel, master: { host, port } }) => {
+        const hasOwnMachine = compose?.origins.get(nameOf(sentinel))?.place.machine !== undefined;
+        const isRoutable =
+          (hasOwnMachine || draft.wiring.published.has(`${host}:${port}`)) && !isLoopback(host);
+        return !isRoutable && exposureOf(compose, sentinel) === 'everybody';
       });
-      if (open === undefined) return [];
-      const message = `Whoever asks ${nameOf(open.sentinel)} from outside is sent to an address at which only this machine and its containers find ${nameOf(master)}.`;
-      const isHost = compose !== null && isOnHost(compose, open.sentinel);
-      const mend = `sentinel monitor ${open.master.name} with the host's own address`;
-      return [{ at: portAt(compose, open.sentinel), message, ...(isHost && { mend }) }];
+      if (exposed === undefined) return [];
+      const message = `Whoever asks ${nameOf(exposed.sentinel)} from outside is sent to an address at which only this machine and its containers find ${nameOf(master)}.`;
+      const isHostNetwork = compose !== null && isOnHost(compose, exposed.sentinel);
+      const fix = `sentinel monitor ${exposed.master.name} with the host's own address`;
+      return [{ at: portAt(compose, exposed.sentinel), message, ...(isHostNetwork && { fix }) }];
     }),
 };

@@ -19,24 +19,24 @@ export const dataLossOnRestart: PlayedRule = {
       const fault: Fault = { outage: 'restart', group };
       const service = compose?.origins.get(nameOf(master))?.place.service;
       if (service === undefined || replicas.length === 0 || master.node.config.appendonly) return [];
-      const isBack = restarts(service);
+      const autoRestarts = restarts(service);
       const name = nameOf(master);
       if (!saves(master)) {
-        const message = isBack
+        const message = autoRestarts
           ? `Nothing is saved, and Docker starts ${name} again at once after a crash: it comes back empty, the replicas copy that, and everything is gone.`
           : `${name} saves nothing: when somebody starts it again before the Sentinels notice, the replicas copy its empty memory.`;
         return [
           {
-            at: isBack ? restartAt(service) : lineOf(master, 'save'),
-            severity: isBack ? 'error' : 'warning',
+            at: autoRestarts ? restartAt(service) : lineOf(master, 'save'),
+            severity: autoRestarts ? 'error' : 'warning',
             message,
             fault,
           },
         ];
       }
-      if (!isBack) return [];
-      const oldest = Math.max(...master.node.config.save.map(({ seconds }) => seconds));
-      const message = `Docker starts ${name} again at once after a crash, with its last snapshot, and the replicas copy that: the writes since then are gone, up to ${setting(oldest * 1000)} of them.`;
+      if (!autoRestarts) return [];
+      const maxSaveIntervalSec = Math.max(...master.node.config.save.map(({ seconds }) => seconds));
+      const message = `Docker starts ${name} again at once after a crash, with its last snapshot, and the replicas copy that: the writes since then are gone, up to ${setting(maxSaveIntervalSec * 1000)} of them.`;
       return [{ at: restartAt(service), message, fault }];
     }),
 };

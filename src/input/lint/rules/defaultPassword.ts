@@ -4,7 +4,7 @@ import { placeOf } from '../reading.ts';
 import type { UnplayedRule } from '../rule.ts';
 import { lineOf, nameOf } from '../site.ts';
 
-function isUnnamed({ places }: RedisDraft): boolean {
+function aclFileOmitsDefaultUser({ places }: RedisDraft): boolean {
   return places.has('aclfile') && !places.has(`user ${DEFAULT_USER}`);
 }
 
@@ -16,28 +16,30 @@ export const defaultPassword: UnplayedRule = {
   mend: 'A secret in a file of its own; user default off.',
   source: 'ACLLoadFromFile, ACLCreateDefaultUser',
   unplayed: 'needs-an-intruder',
-  find: (site) => {
-    for (const server of site.draft.redis) {
+  find: (context) => {
+    for (const server of context.draft.redis) {
       const { users, requirepass } = server.node.config;
-      const open =
-        users.length > 1 && isUnnamed(server) ? users.find(({ name }) => name === DEFAULT_USER) : undefined;
-      if (open?.isOn && open.isOpen) {
+      const defaultUser =
+        users.length > 1 && aclFileOmitsDefaultUser(server)
+          ? users.find(({ name }) => name === DEFAULT_USER)
+          : undefined;
+      if (defaultUser?.isOn && defaultUser.isOpen) {
         const message = `The ACL file of ${nameOf(server)} does not name the user default, who then may do everything without a password.`;
         return [
           {
             at: lineOf(server, 'aclfile'),
             severity: 'warning',
             message,
-            mend: 'add the line: user default off',
+            fix: 'add the line: user default off',
           },
         ];
       }
       const passwords = [requirepass, ...users.flatMap((user) => user.passwords)].filter(
-        (word) => word !== '',
+        (password) => password !== '',
       );
       const at = passwords
-        .map((word) => placeOf(site, word, lineOf(server, 'requirepass', 'aclfile')))
-        .find((place) => place !== null);
+        .map((password) => placeOf(context, password, lineOf(server, 'requirepass', 'aclfile')))
+        .find((position) => position !== null);
       if (at != null) return [{ at, message: 'The password stands in plain text in the files.' }];
     }
     return [];

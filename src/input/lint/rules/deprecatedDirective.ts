@@ -1,7 +1,7 @@
 import { isFrom } from '../../../domain/deployment/versions.ts';
 import type { UnplayedRule } from '../rule.ts';
 
-const OLD = /^slaveof$|slave/;
+const DEPRECATED_NAME = /^slaveof$|slave/;
 
 export const deprecatedDirective: UnplayedRule = {
   id: 'deprecated-directive',
@@ -15,7 +15,7 @@ export const deprecatedDirective: UnplayedRule = {
     for (const { node, places } of draft.redis) {
       for (const { at, words } of places.values()) {
         const name = words[0]!.text.toLowerCase();
-        if (!OLD.test(name) || !isFrom(node.server, '5.0')) continue;
+        if (!DEPRECATED_NAME.test(name) || !isFrom(node.server, '5.0')) continue;
         return [
           {
             at,

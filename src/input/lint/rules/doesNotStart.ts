@@ -2,15 +2,18 @@ import { about, oncePerMessage, saidOf } from '../reading.ts';
 import type { PlayedHit, PlayedRule } from '../rule.ts';
 import { missing, refusedIn } from '../starting.ts';
 
-/** Of a server, a container or an image that is named; all else is about the file. */
-const SAYS_WHO = /\bstarts?\b|refuses|cannot be built|finds no settings/;
+/**
+ * Matches messages that name the failing server, container or image. All other messages are about the Compose
+ * file.
+ */
+const NAMES_CULPRIT = /\bstarts?\b|refuses|cannot be built|finds no settings/;
 
-function ofTheFile(hit: PlayedHit): PlayedHit {
+function asComposeFileError(hit: PlayedHit): PlayedHit {
   const message = hit.message.replace(/^(?:The|This|There|No|A) /, (word) => word.toLowerCase());
   return {
     ...hit,
     message: `Docker refuses to start this: ${message}`,
-    mend: hit.mend ?? 'Change the file until docker compose config accepts it.',
+    fix: hit.fix ?? 'Change the file until docker compose config accepts it.',
   };
 }
 
@@ -21,8 +24,8 @@ export const doesNotStart: PlayedRule = {
   costs: 'Nothing runs, or no Sentinel does: nobody takes over.',
   mend: 'See what the container says: its last words are in the message.',
   source: 'Compose specification; docker-entrypoint.sh of the official image',
-  find: (site) =>
-    about(oncePerMessage(saidOf(site, 'does-not-start')), missing(site, refusedIn(site))).map((hit) =>
-      SAYS_WHO.test(hit.message) ? hit : ofTheFile(hit),
+  find: (context) =>
+    about(oncePerMessage(saidOf(context, 'does-not-start')), missing(context, refusedIn(context))).map(
+      (hit) => (NAMES_CULPRIT.test(hit.message) ? hit : asComposeFileError(hit)),
     ),
 };

@@ -11,22 +11,22 @@ export const downAfterTooShort: PlayedRule = {
     'A long command, a fork or a busy machine starts a failover, with its lost writes and cut connections.',
   mend: 'sentinel down-after-milliseconds <master> 5000',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
-  find: (site) =>
-    site.watches.flatMap(({ name, watchers }) => {
-      const found = watchers.find(({ master }) => master.downAfterMs <= 1000);
-      if (found === undefined) return [];
-      const { downAfterMs } = found.master;
-      const written = found.sentinel.places.get(`down-after-milliseconds ${name}`)?.words[3]?.text ?? '';
-      const misread = /^\d+\D/.test(written)
-        ? `${written} means ${setting(downAfterMs)} to a Sentinel. `
+  find: (context) =>
+    context.monitorSets.flatMap(({ name, monitors }) => {
+      const offender = monitors.find(({ master }) => master.downAfterMs <= 1000);
+      if (offender === undefined) return [];
+      const { downAfterMs } = offender.master;
+      const rawValue = offender.sentinel.places.get(`down-after-milliseconds ${name}`)?.words[3]?.text ?? '';
+      const unitNote = /^\d+\D/.test(rawValue)
+        ? `${rawValue} means ${setting(downAfterMs)} to a Sentinel. `
         : '';
       return [
         {
-          at: settingOf(found, 'down-after-milliseconds'),
-          message: `${misread}After ${setting(downAfterMs)} of silence ${name} counts as dead: a long command or a busy machine is enough for a failover.`,
-          mend: `sentinel down-after-milliseconds ${name} 5000`,
-          fault: { outage: 'stall', group: groupOf(site, found) },
-          edits: watchers.flatMap((watcher) => setFor(watcher, 'down-after-milliseconds', 5000)),
+          at: settingOf(offender, 'down-after-milliseconds'),
+          message: `${unitNote}After ${setting(downAfterMs)} of silence ${name} counts as dead: a long command or a busy machine is enough for a failover.`,
+          fix: `sentinel down-after-milliseconds ${name} 5000`,
+          fault: { outage: 'stall', group: groupOf(context, offender) },
+          edits: monitors.flatMap((monitor) => setFor(monitor, 'down-after-milliseconds', 5000)),
         },
       ];
     }),

@@ -3,8 +3,11 @@ import { setFor } from '../edits.ts';
 import type { PlayedRule } from '../rule.ts';
 import { groupOf, settingOf } from '../site.ts';
 
-/** How often the leader asks the new master for its role: who waits less gives up in between. */
-const SHORT_MS = 1000;
+/**
+ * Interval at which the leader polls the promoted replica's role. With a shorter timeout it gives up between
+ * two polls.
+ */
+const MIN_TIMEOUT_MS = 1000;
 
 export const failoverTimeout: PlayedRule = {
   id: 'failover-timeout',
@@ -14,27 +17,27 @@ export const failoverTimeout: PlayedRule = {
     'Too short: the leader gives up before it has seen the promotion. Too long: after a failed attempt the next one starts only after twice this time.',
   mend: 'sentinel failover-timeout <master> 20000',
   source: 'sentinelFailoverWaitPromotion, sentinelStartFailoverIfNeeded; S-START-2',
-  find: (site) =>
-    site.watches.flatMap(({ name, watchers }) => {
-      const found = watchers.find(
-        ({ master }) => master.failoverTimeoutMs < SHORT_MS || master.failoverTimeoutMs >= 60_000,
+  find: (context) =>
+    context.monitorSets.flatMap(({ name, monitors }) => {
+      const offender = monitors.find(
+        ({ master }) => master.failoverTimeoutMs < MIN_TIMEOUT_MS || master.failoverTimeoutMs >= 60_000,
       );
-      if (found === undefined) return [];
-      const { failoverTimeoutMs } = found.master;
+      if (offender === undefined) return [];
+      const { failoverTimeoutMs } = offender.master;
       return [
         {
-          at: settingOf(found, 'failover-timeout'),
+          at: settingOf(offender, 'failover-timeout'),
           message:
-            failoverTimeoutMs < SHORT_MS
+            failoverTimeoutMs < MIN_TIMEOUT_MS
               ? `After ${setting(failoverTimeoutMs)} the leader gives up, often before it has seen that ${name} has a new master.`
               : `When an attempt to replace ${name} fails, the next one starts ${setting(2 * failoverTimeoutMs)} later.`,
-          mend: `sentinel failover-timeout ${name} 20000`,
-          // What is too long costs nothing while the first attempt succeeds.
+          fix: `sentinel failover-timeout ${name} 20000`,
+          // A long timeout costs nothing unless the first failover attempt fails.
           fault: {
-            outage: failoverTimeoutMs < SHORT_MS ? 'death' : 'late-replicas',
-            group: groupOf(site, found),
+            outage: failoverTimeoutMs < MIN_TIMEOUT_MS ? 'death' : 'late-replicas',
+            group: groupOf(context, offender),
           },
-          edits: watchers.flatMap((watcher) => setFor(watcher, 'failover-timeout', 20_000)),
+          edits: monitors.flatMap((monitor) => setFor(monitor, 'failover-timeout', 20_000)),
         },
       ];
     }),

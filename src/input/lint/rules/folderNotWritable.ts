@@ -7,10 +7,12 @@ import type { PlayedHit, PlayedRule } from '../rule.ts';
 import { type LintContext, nameOf } from '../site.ts';
 import { missing } from '../starting.ts';
 
-type Use = 'log' | 'append-only file' | 'snapshots';
+type FileKind = 'log' | 'append-only file' | 'snapshots';
 
-/** Follows the names of the servers: of one, of several. */
-const COSTS: Readonly<Record<Use, readonly [string, string]>> = {
+/**
+ * The consequence for each kind of file, in singular and plural, to follow the server names in the message.
+ */
+const CONSEQUENCES: Readonly<Record<FileKind, readonly [string, string]>> = {
   log: [
     'cannot open its log file, and exits at its start',
     'cannot open their log files, and exit at their start',
@@ -25,19 +27,20 @@ const COSTS: Readonly<Record<Use, readonly [string, string]>> = {
   ],
 };
 
-interface Found extends Closed {
+interface WriteFailure extends Closed {
   readonly server: RedisDraft;
-  readonly use: Use;
+  readonly use: FileKind;
 }
 
-/** What a server meets first; the log is opened before the data. */
-function closedTo({ compose }: LintContext, server: RedisDraft): readonly Found[] {
+/** Returns the first unwritable folder that a server would hit. Redis opens its log before its data files. */
+function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonly WriteFailure[] {
   const origin = compose?.origins.get(nameOf(server));
   if (origin === undefined) return [];
   const folder = folderOf(origin, server);
   const log = server.places.get('logfile')?.words[1]?.text ?? '';
   const logFolder = log === '' ? null : closedFolder(origin, posix.dirname(posix.resolve(folder, log)));
-  // What fails on every machine is an error of the directive.
+  // A log in a root-owned volume fails on every machine, so it is reported as an error in the directive
+  // instead.
   if (logFolder?.mount.isRoots) return [];
   if (logFolder !== null) return [{ server, use: 'log', ...logFolder }];
   const data = closedFolder(origin, folder);
@@ -45,8 +48,8 @@ function closedTo({ compose }: LintContext, server: RedisDraft): readonly Found[
   return data === null ? [] : [{ server, use, ...data }];
 }
 
-/** Its user is 1001, for whom a new volume is made, and /data means nothing to it. */
-const MEND_FOR_BITNAMI =
+/** Bitnami images run as user 1001, who owns a new named volume, and do not use /data. */
+const BITNAMI_FIX =
   'A named volume in place of the folder, or the folder given to the user of the image: chown -R 1001.';
 
 export const folderNotWritable: PlayedRule = {
@@ -57,27 +60,27 @@ export const folderNotWritable: PlayedRule = {
   mend: 'Keep data in /data, which the image gives to its user, and leave logfile out: docker logs has them.',
   source:
     'loadServerConfigFromString, aofOpenIfNeededOnServerStart; docker-entrypoint.sh of the official image',
-  find: (site) => {
-    const all = site.draft.redis.flatMap((server) => closedTo(site, server));
-    return Object.entries(COSTS).flatMap(([use, [one, several]]): readonly PlayedHit[] => {
-      const found = all.filter((each) => each.use === use);
-      const [first] = found;
+  find: (context) => {
+    const all = context.draft.redis.flatMap((server) => findWriteFailure(context, server));
+    return Object.entries(CONSEQUENCES).flatMap(([use, [singular, plural]]): readonly PlayedHit[] => {
+      const failures = all.filter((each) => each.use === use);
+      const [first] = failures;
       if (first === undefined) return [];
-      const names = found.map(({ server }) => nameOf(server));
-      const whose = first.mount.isRoots
+      const names = failures.map(({ server }) => nameOf(server));
+      const cause = first.mount.isRoots
         ? `Docker makes the volume at ${first.mount.target} for root, and redis-server runs as another user`
         : first.isMissing
           ? `On Linux Docker makes the missing folder of ${first.mount.target} for root, and redis-server runs as another user`
           : `On Linux the folder of ${first.mount.target} belongs to another user than redis, as whom the image runs redis-server`;
-      const message = `${whose}: ${list(names)} ${found.length === 1 ? one : several}.`;
-      const fault = missing(site, names);
+      const message = `${cause}: ${list(names)} ${failures.length === 1 ? singular : plural}.`;
+      const fault = missing(context, names);
       const isBitnami = !first.mount.isRoots && first.mount.target.startsWith('/bitnami/');
       return [
         {
           at: first.mount.at,
           message,
-          ...(isBitnami && { mend: MEND_FOR_BITNAMI }),
-          fault: fault && { ...fault, useless: names },
+          ...(isBitnami && { fix: BITNAMI_FIX }),
+          fault: fault && { ...fault, unusableNodes: names },
         },
       ];
     });

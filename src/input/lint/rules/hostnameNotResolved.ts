@@ -9,16 +9,16 @@ import type { Edit, PlayedRule } from '../rule.ts';
 import { nameOf, type Watcher, writtenHost } from '../site.ts';
 import { nodesAt } from '../starting.ts';
 
-function allowed(watcher: Watcher): readonly Edit[] {
-  const { sentinel, master } = watcher;
-  if (isPlaceholder(writtenHost(watcher))) return [];
+function resolveHostnamesEdits(monitor: Watcher): readonly Edit[] {
+  const { sentinel, master } = monitor;
+  if (isPlaceholder(writtenHost(monitor))) return [];
   const line = sentinel.places.get(master.name);
   return line === undefined ? [] : [replace(line, 'sentinel resolve-hostnames yes', line.text)];
 }
 
-function isRefused(watcher: Watcher): boolean {
-  const { node } = watcher.sentinel;
-  return !isNumeric(writtenHost(watcher)) && !node.config.resolveHostnames && !resolvesOnce(node.server);
+function rejectsHostname(monitor: Watcher): boolean {
+  const { node } = monitor.sentinel;
+  return !isNumeric(writtenHost(monitor)) && !node.config.resolveHostnames && !resolvesOnce(node.server);
 }
 
 export const hostnameNotResolved: PlayedRule = {
@@ -28,23 +28,26 @@ export const hostnameNotResolved: PlayedRule = {
   costs: 'Each Sentinel exits at its start: nobody takes over.',
   mend: 'sentinel resolve-hostnames yes, or a fixed address in place of the name.',
   source: 'createSentinelAddr; S-HOST-3',
-  find: (site) => {
-    const refused = site.watches.flatMap(({ watchers }) => watchers).filter(isRefused);
-    const [first] = refused;
-    // Names of replicas and of other Sentinels are refused, too.
+  find: (context) => {
+    const rejecting = context.monitorSets.flatMap(({ monitors }) => monitors).filter(rejectsHostname);
+    const [first] = rejecting;
+    // No master hostname is rejected, but hostnames of replicas or other Sentinels may have been.
     if (first === undefined) {
-      const said = oncePerLine(saidOf(site, 'hostname-not-resolved'));
-      return said.map((hit) => ({ ...hit, fault: agreedBy(site.groups[0], nodesAt(site, hit.at)) }));
+      const loadHits = oncePerLine(saidOf(context, 'hostname-not-resolved'));
+      return loadHits.map((hit) => ({
+        ...hit,
+        fault: agreedBy(context.groups[0], nodesAt(context, hit.at)),
+      }));
     }
-    const who = [...new Set(refused.map(({ sentinel }) => nameOf(sentinel)))];
-    const isAll = who.length === site.draft.sentinels.length;
+    const sentinelNames = [...new Set(rejecting.map(({ sentinel }) => nameOf(sentinel)))];
+    const isAll = sentinelNames.length === context.draft.sentinels.length;
     const host = writtenHost(first);
     const why = isPlaceholder(host)
       ? `${host} is neither an address nor a host name`
       : `Sentinels may not look up a host name such as ${host}`;
-    const message = `${list(who)} ${who.length === 1 ? 'exits' : 'exit'} at the start, as ${why}${isAll ? ': nobody takes over' : ''}.`;
-    const mend = isPlaceholder(host) ? { mend: FILL_IN } : {};
-    const fault = agreedBy(site.groups[0], who);
-    return [{ at: first.at, message, ...mend, fault, edits: refused.flatMap(allowed) }];
+    const message = `${list(sentinelNames)} ${sentinelNames.length === 1 ? 'exits' : 'exit'} at the start, as ${why}${isAll ? ': nobody takes over' : ''}.`;
+    const fix = isPlaceholder(host) ? { fix: FILL_IN } : {};
+    const fault = agreedBy(context.groups[0], sentinelNames);
+    return [{ at: first.at, message, ...fix, fault, edits: rejecting.flatMap(resolveHostnamesEdits) }];
   },
 };

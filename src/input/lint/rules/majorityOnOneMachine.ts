@@ -10,21 +10,23 @@ export const majorityOnOneMachine: PlayedRule = {
   costs: 'When that machine fails, nobody takes over.',
   mend: 'One Sentinel a machine, on three machines.',
   source: 'sentinelGetLeader; S-ELECT-2',
-  find: (site) => {
-    const { watches, boxes, draft } = site;
-    return watches.flatMap(({ name, watchers }) => {
-      const own = watchers.map(({ sentinel }) => nameOf(sentinel));
+  find: (context) => {
+    const { monitorSets, boxes, draft } = context;
+    return monitorSets.flatMap(({ name, monitors }) => {
+      const sentinelNames = monitors.map(({ sentinel }) => nameOf(sentinel));
       const machines = boxes.size > 0 ? [...boxes] : [...draft.wiring.shared];
-      const isSpread = machines.some(([, nodes]) => own.some((each) => !nodes.includes(each)));
+      const isSpread = machines.some(([, nodes]) => sentinelNames.some((each) => !nodes.includes(each)));
       const crowded = machines.find(
-        ([, nodes]) => own.length - own.filter((each) => nodes.includes(each)).length < majority(own.length),
+        ([, nodes]) =>
+          sentinelNames.length - sentinelNames.filter((each) => nodes.includes(each)).length <
+          majority(sentinelNames.length),
       );
-      if (crowded === undefined || !isSpread || own.length < 3) return [];
+      if (crowded === undefined || !isSpread || sentinelNames.length < 3) return [];
       const [machine, nodes] = crowded;
-      const there = own.filter((each) => nodes.includes(each));
-      const first = watchers.find(({ sentinel }) => there.includes(nameOf(sentinel)))!;
-      const message = `${list(there)} are on ${machine}: when that machine fails, the other ${inWords(own.length - there.length)} of ${own.length} Sentinels have no majority, and nobody replaces ${name}.`;
-      const group = groupOf(site, first);
+      const colocated = sentinelNames.filter((each) => nodes.includes(each));
+      const first = monitors.find(({ sentinel }) => colocated.includes(nameOf(sentinel)))!;
+      const message = `${list(colocated)} are on ${machine}: when that machine fails, the other ${inWords(sentinelNames.length - colocated.length)} of ${sentinelNames.length} Sentinels have no majority, and nobody replaces ${name}.`;
+      const group = groupOf(context, first);
       const lost = [...new Set([...nodes, ...(group === undefined ? [] : [nameOf(group.master)])])];
       return [{ at: first.sentinel.node.at, message, fault: { outage: 'no-failover', group, nodes: lost } }];
     });

@@ -5,17 +5,20 @@ import type { PlayedRule } from '../rule.ts';
 import type { LintContext } from '../site.ts';
 import { nodesAt } from '../starting.ts';
 
-/** An address that no container has may be that of another machine. */
+/** An IP address that no container has may belong to another machine, so this is only a warning. */
 const MAY_BE_ELSEWHERE = /^[\d.]+ is not a Redis node/;
 
-/** Of a Sentinel whose file is not there nobody knows what it would watch. */
-const WATCHES_NOTHING = /monitors? no master/;
+/** This message is dropped if another error explains it, e.g. a missing Sentinel config file. */
+const MONITORS_NOTHING = /monitors? no master/;
 
-/** Whether it has been told already why: the file is not there, or its line was refused. */
-function isExplained(site: LintContext): boolean {
-  const isRefused = ({ severity, found }: Diagnostic) =>
+/**
+ * Whether another finding already gives the cause: the config file is missing, or its `sentinel monitor` line
+ * was rejected.
+ */
+function isExplained(context: LintContext): boolean {
+  const isRejectedMonitorLine = ({ severity, found }: Diagnostic) =>
     severity === 'error' && /^sentinel\s+monitor\s/i.test(found);
-  return saidOf(site, 'does-not-start').length > 0 || site.problems.some(isRefused);
+  return saidOf(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine);
 }
 
 export const masterNotFound: PlayedRule = {
@@ -25,12 +28,12 @@ export const masterNotFound: PlayedRule = {
   costs: 'They see a dead master without replicas, for ever: nobody takes over.',
   mend: 'The service name of the master, or its fixed address.',
   source: 'sentinelReconnectInstance',
-  find: (site) =>
-    oncePerLine(saidOf(site, 'master-not-found'))
-      .filter(({ message }) => !WATCHES_NOTHING.test(message) || !isExplained(site))
+  find: (context) =>
+    oncePerLine(saidOf(context, 'master-not-found'))
+      .filter(({ message }) => !MONITORS_NOTHING.test(message) || !isExplained(context))
       .map((hit) => ({
         ...hit,
-        fault: agreedBy(site.groups[0], nodesAt(site, hit.at)),
+        fault: agreedBy(context.groups[0], nodesAt(context, hit.at)),
         severity: MAY_BE_ELSEWHERE.test(hit.message) ? 'warning' : 'error',
       })),
 };

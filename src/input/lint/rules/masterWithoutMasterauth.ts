@@ -12,9 +12,10 @@ export const masterWithoutMasterauth: PlayedRule = {
   find: ({ groups }) =>
     groups.flatMap((group) => {
       const { master, replicas } = group;
-      const closed = replicas.find((replica) => enterAsReplica(master.node, replica.node) === null);
-      const isAlone = replicas.some(({ node }) => node.config.masterauth !== '');
-      if (master.node.config.masterauth !== '' || closed === undefined || !isAlone) return [];
+      const rejecting = replicas.find((replica) => enterAsReplica(master.node, replica.node) === null);
+      const replicasHaveMasterauth = replicas.some(({ node }) => node.config.masterauth !== '');
+      if (master.node.config.masterauth !== '' || rejecting === undefined || !replicasHaveMasterauth)
+        return [];
       const message = `${nameOf(master)} has no masterauth: when it is back after a failover, the new master refuses it, and it gets no data from there.`;
       return [
         { at: lineOf(master, 'requirepass', 'aclfile'), message, fault: { outage: 'no-return', group } },

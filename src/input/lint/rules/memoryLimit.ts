@@ -8,6 +8,6 @@ export const memoryLimit: PlayedRule = {
   costs: 'The kernel kills Redis, on all nodes at the same size; or keys vanish.',
   mend: 'maxmemory at half to two thirds of the limit, the same on all nodes, and noeviction where data must stay.',
   source: 'performEvictions; R-LOSS-18',
-  find: (site) =>
-    site.groups.flatMap((group) => [...evicted(group), ...killed(site, group), ...smaller(group)]),
+  find: (context) =>
+    context.groups.flatMap((group) => [...evicted(group), ...killed(context, group), ...smaller(group)]),
 };

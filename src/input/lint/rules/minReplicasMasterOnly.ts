@@ -13,15 +13,15 @@ export const minReplicasMasterOnly: PlayedRule = {
   find: ({ groups }) =>
     groups.flatMap((group) => {
       const { master, replicas } = group;
-      const bare = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
-      if (master.node.config.minReplicasToWrite === 0 || bare.length === 0) return [];
-      const message = `min-replicas-to-write is missing on ${list(bare.map(nameOf))}: after a failover nothing keeps a master that is cut off from taking writes.`;
+      const unfenced = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
+      if (master.node.config.minReplicasToWrite === 0 || unfenced.length === 0) return [];
+      const message = `min-replicas-to-write is missing on ${list(unfenced.map(nameOf))}: after a failover nothing keeps a master that is cut off from taking writes.`;
       return [
         {
           at: lineOf(master, 'min-replicas-to-write'),
           message,
-          edits: fenceFor(bare),
-          fault: { outage: 'new-master-cut-off', group, heirs: bare.map(nameOf) },
+          edits: fenceFor(unfenced),
+          fault: { outage: 'new-master-cut-off', group, nextMasterCandidates: unfenced.map(nameOf) },
         },
       ];
     }),

@@ -14,19 +14,20 @@ export const minReplicasTooHigh: PlayedRule = {
     groups.flatMap((group) => {
       const { master, replicas } = group;
       const { length } = replicas;
-      const { minReplicasToWrite: least } = master.node.config;
-      if (least === 0 || least < length || length === 0) return [];
-      // The new master has one replica less, and asks for as many as its own file says.
-      const isOfAll = replicas.every(({ node }) => node.config.minReplicasToWrite >= length);
-      const there = `there ${length === 1 ? 'is' : 'are'} ${inWords(length)}`;
+      const { minReplicasToWrite: required } = master.node.config;
+      if (required === 0 || required < length || length === 0) return [];
+      // After a failover the new master has one replica fewer, and its own config decides how many it
+      // requires.
+      const isSetOnAllReplicas = replicas.every(({ node }) => node.config.minReplicasToWrite >= length);
+      const replicaCountText = `there ${length === 1 ? 'is' : 'are'} ${inWords(length)}`;
       return [
         {
           at: lineOf(master, 'min-replicas-to-write'),
-          severity: least > length ? 'error' : 'warning',
+          severity: required > length ? 'error' : 'warning',
           message:
-            least > length
-              ? `${nameOf(master)} never takes a write: it asks for ${inWords(least)} replicas, and ${there}.`
-              : `${nameOf(master)} asks for ${inWords(least)} ${least === 1 ? 'replica' : 'replicas'}, and ${there}: one that is down stops all writes${isOfAll ? ', and so does a failover' : ''}.`,
+            required > length
+              ? `${nameOf(master)} never takes a write: it asks for ${inWords(required)} replicas, and ${replicaCountText}.`
+              : `${nameOf(master)} asks for ${inWords(required)} ${required === 1 ? 'replica' : 'replicas'}, and ${replicaCountText}: one that is down stops all writes${isSetOnAllReplicas ? ', and so does a failover' : ''}.`,
           fault: { outage: 'death', group, nodes: replicas.slice(0, 1).map(nameOf) },
         },
       ];

@@ -13,24 +13,24 @@ export const missingAuthPass: PlayedRule = {
   source: 'sentinelSendAuthIfNeeded; S-LINK-12',
   find: ({ groups }) =>
     groups.flatMap((group) => {
-      const { master, watchers } = group;
-      const closed = watchers.filter(
-        (watcher) => watcher.master.authPass === '' && enterAsSentinel(watcher, master.node) === null,
+      const { master, monitors } = group;
+      const lockedOut = monitors.filter(
+        (monitor) => monitor.master.authPass === '' && enterAsSentinel(monitor, master.node) === null,
       );
-      if (closed.length === 0) return [];
-      const who = list(closed.map(({ sentinel }) => nameOf(sentinel)));
-      const isAll = closed.length === watchers.length;
-      const isOne = closed.length === 1;
-      const then = `${isOne ? 'it takes' : 'they take'} the master for dead${isAll ? ', and nobody replaces it' : ''}`;
-      const message = `${nameOf(master)} asks for a password, and ${who} ${isOne ? 'has' : 'have'} no auth-pass: ${then}.`;
+      if (lockedOut.length === 0) return [];
+      const sentinelNames = list(lockedOut.map(({ sentinel }) => nameOf(sentinel)));
+      const isAll = lockedOut.length === monitors.length;
+      const isOne = lockedOut.length === 1;
+      const effect = `${isOne ? 'it takes' : 'they take'} the master for dead${isAll ? ', and nobody replaces it' : ''}`;
+      const message = `${nameOf(master)} asks for a password, and ${sentinelNames} ${isOne ? 'has' : 'have'} no auth-pass: ${effect}.`;
       return [
         {
-          at: closed[0]!.at,
+          at: lockedOut[0]!.at,
           severity: isAll ? 'error' : 'warning',
           message,
           fault: agreedBy(
             group,
-            closed.map(({ sentinel }) => nameOf(sentinel)),
+            lockedOut.map(({ sentinel }) => nameOf(sentinel)),
           ),
         },
       ];

@@ -15,18 +15,19 @@ export const nameVanishes: PlayedRule = {
     compose === null
       ? []
       : groups.flatMap((group) => {
-          const { watchers, master } = group;
-          const [naming, ...others] = watchers.filter(
+          const { monitors, master } = group;
+          const [firstByHostname, ...others] = monitors.filter(
             ({ sentinel, master: { host } }) =>
               !isNumeric(host) && !isLoopback(host) && sentinel.node.config.resolveHostnames,
           );
-          // The others would replace it without them.
-          const isEnough = watchers.length - others.length - 1 >= majority(watchers.length);
-          if (naming === undefined || isEnough) return [];
-          const { host } = naming.master;
-          // Names of the host stay.
+          // If the Sentinels that use no hostname form a majority, they can fail over on their own.
+          const hasMajorityWithout = monitors.length - others.length - 1 >= majority(monitors.length);
+          if (firstByHostname === undefined || hasMajorityWithout) return [];
+          const { host } = firstByHostname.master;
+          // Only container names and aliases vanish; other hostnames still resolve while the container is
+          // stopped.
           if (host !== nameOf(master) && !draft.aliases.has(host)) return [];
           const message = `Docker forgets the name ${host} while ${host === nameOf(master) ? 'that container' : nameOf(master)} is stopped: where looking it up then takes long, nobody takes over.`;
-          return [{ at: naming.at, message, fault: { outage: 'name-gone', group } }];
+          return [{ at: firstByHostname.at, message, fault: { outage: 'name-gone', group } }];
         }),
 };

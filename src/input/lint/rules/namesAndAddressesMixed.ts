@@ -14,17 +14,17 @@ export const namesAndAddressesMixed: UnplayedRule = {
   source: 'sentinelRefreshInstanceInfo; S-ROLE-6',
   unplayed: 'harmless',
   find: ({ groups }) =>
-    groups.flatMap(({ replicas, watchers }) => {
-      const named = replicas.find(
+    groups.flatMap(({ replicas, monitors }) => {
+      const replicaByHostname = replicas.find(
         ({ node }) => node.config.replicaof !== null && !isNumeric(node.config.replicaof.host),
       );
-      const blind = watchers.find(
+      const monitorByIp = monitors.find(
         ({ sentinel, master }) =>
           !sentinel.node.config.resolveHostnames &&
           (isNumeric(master.host) || resolvesOnce(sentinel.node.server)),
       );
-      if (named === undefined || blind === undefined) return [];
-      const message = `${nameOf(named)} follows a name, the Sentinels know an address: with the first INFO after ${setting(blind.master.failoverTimeoutMs)}, which they ask for every 10 s, they re-point the replicas, and that cuts off their clients once.`;
-      return [{ at: lineOf(named, 'replicaof'), message }];
+      if (replicaByHostname === undefined || monitorByIp === undefined) return [];
+      const message = `${nameOf(replicaByHostname)} follows a name, the Sentinels know an address: with the first INFO after ${setting(monitorByIp.master.failoverTimeoutMs)}, which they ask for every 10 s, they re-point the replicas, and that cuts off their clients once.`;
+      return [{ at: lineOf(replicaByHostname, 'replicaof'), message }];
     }),
 };

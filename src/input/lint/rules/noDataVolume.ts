@@ -6,9 +6,9 @@ import { saidOf } from '../reading.ts';
 import type { PlayedRule } from '../rule.ts';
 import { type Group, nameOf, serversOf } from '../site.ts';
 
-function anew(group: Group | undefined, bare: readonly RedisDraft[]): Fault {
-  const nodes = bare.map(nameOf);
-  return { outage: 'made-anew', group, nodes, heirs: nodes };
+function recreateFault(group: Group | undefined, withoutVolume: readonly RedisDraft[]): Fault {
+  const nodes = withoutVolume.map(nameOf);
+  return { outage: 'made-anew', group, nodes, nextMasterCandidates: nodes };
 }
 
 export const noDataVolume: PlayedRule = {
@@ -19,33 +19,33 @@ export const noDataVolume: PlayedRule = {
     'After docker compose down it is gone; where only the master has a volume, all that was written since a failover.',
   mend: 'A named volume for each server.',
   source: 'VOLUME /data in the Dockerfile of the official image',
-  find: (site) => [
-    ...saidOf(site, 'no-data-volume').map(({ at }) => ({
+  find: (context) => [
+    ...saidOf(context, 'no-data-volume').map(({ at }) => ({
       at,
       message:
         'No pod has a volume for its data: when all are made anew, as by an upgrade of the cluster, it is gone.',
       severity: 'warning' as const,
-      fault: anew(site.groups[0], site.draft.redis),
-      mend: 'replica.persistence.enabled: true',
+      fault: recreateFault(context.groups[0], context.draft.redis),
+      fix: 'replica.persistence.enabled: true',
     })),
-    ...site.groups.flatMap((group) => {
-      const { compose } = site;
-      const bare = serversOf(group).filter((server) => {
+    ...context.groups.flatMap((group) => {
+      const { compose } = context;
+      const withoutVolume = serversOf(group).filter((server) => {
         const origin = compose?.origins.get(nameOf(server));
         return origin !== undefined && saves(server) && dataFolderOf(origin, server).store === null;
       });
-      const [first] = bare;
+      const [first] = withoutVolume;
       if (first === undefined) return [];
-      const isAll = bare.length === serversOf(group).length;
+      const isAll = withoutVolume.length === serversOf(group).length;
       const message = isAll
         ? `No server of ${nameOf(group.master)} has a volume for its data: after docker compose down it is gone.`
-        : `${list(bare.map(nameOf))} ${bare.length === 1 ? 'has' : 'have'} no volume for the data: after a failover and docker compose down, what was written since is gone.`;
+        : `${list(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no volume for the data: after a failover and docker compose down, what was written since is gone.`;
       return [
         {
           at: first.node.at,
           message,
           severity: isAll ? ('warning' as const) : ('note' as const),
-          fault: anew(group, bare),
+          fault: recreateFault(group, withoutVolume),
         },
       ];
     }),

@@ -8,12 +8,12 @@ export const noReplica: PlayedRule = {
   costs: 'The master dies and the Sentinels give up: there is nothing to promote.',
   mend: 'Two replicas.',
   source: 'sentinelSelectSlave; S-SELECT-1',
-  find: (site) =>
-    site.groups
-      .filter(() => !site.draft.redis.some((server) => isCutShort(site, server)))
-      // Who follows somebody that nobody finds is a replica itself.
+  find: (context) =>
+    context.groups
+      .filter(() => !context.draft.redis.some((server) => isCutShort(context, server)))
+      // A server that replicates from an unknown master is itself a replica.
       .filter(({ master }) => master.node.config.replicaof === null)
-      .filter(({ replicas }) => replicas.length === 0 && isWhole(site, 'redis'))
+      .filter(({ replicas }) => replicas.length === 0 && isWhole(context, 'redis'))
       .map((group) => ({
         at: group.master.node.at,
         message: `${nameOf(group.master)} has no replica: when it dies, there is nobody who could take over.`,

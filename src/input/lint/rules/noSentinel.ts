@@ -8,5 +8,6 @@ export const noSentinel: PlayedRule = {
   costs: 'The master dies, and nobody takes over.',
   mend: 'Three Sentinels, on three machines.',
   source: 'Redis documentation, "High availability with Redis Sentinel"',
-  find: (site) => about(saidOf(site, 'no-sentinel'), { outage: 'no-failover', group: site.groups[0] }),
+  find: (context) =>
+    about(saidOf(context, 'no-sentinel'), { outage: 'no-failover', group: context.groups[0] }),
 };

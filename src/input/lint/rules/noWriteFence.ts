@@ -6,12 +6,15 @@ import { onAllNodes } from '../notation.ts';
 import type { PlayedRule } from '../rule.ts';
 import { lineOf, nameOf, serversOf } from '../site.ts';
 
-/** What a failover takes beside down-after, at least. */
-const AFTER_DOWN_MS = 1000;
-/** Replicas report once a second, and are counted once a second. */
-const LATE_MS = 2000;
-/** With less, one late report stops writes. */
-const LEAST_LAG_SEC = 3;
+/** Minimum time that a failover takes on top of down-after-milliseconds. */
+const FAILOVER_OVERHEAD_MS = 1000;
+/**
+ * Extra delay before the master stops accepting writes: replicas acknowledge once a second, and the master
+ * counts them once a second.
+ */
+const FENCE_DELAY_MS = 2000;
+/** Lowest safe min-replicas-max-lag. Below it, one late acknowledgement stops writes. */
+const MIN_LAG_SEC = 3;
 
 export const noWriteFence: PlayedRule = {
   id: 'no-write-fence',
@@ -20,25 +23,25 @@ export const noWriteFence: PlayedRule = {
   costs: 'Those writes are acknowledged, and lost when the master is found and demoted.',
   mend: 'min-replicas-to-write 1 and min-replicas-max-lag 3, on all nodes.',
   source: 'refreshGoodSlavesCount; R-MINREP-1',
-  find: (site) =>
-    site.groups.flatMap((group) => {
-      const { master, replicas, watchers } = group;
+  find: (context) =>
+    context.groups.flatMap((group) => {
+      const { master, replicas, monitors } = group;
       const { minReplicasToWrite, minReplicasMaxLagSec } = master.node.config;
       const writable = replicas.find(({ node }) => !node.config.replicaReadOnly);
-      const others =
+      const writableReplicaHits =
         writable === undefined
           ? []
           : [
               {
                 at: lineOf(writable, 'replica-read-only'),
                 message: `${nameOf(writable)} takes writes of its own, which are lost when it copies its master anew.`,
-                mend: 'replica-read-only yes',
+                fix: 'replica-read-only yes',
                 fault: { outage: 'astray', group, nodes: [nameOf(writable)] } as const,
               },
             ];
-      // Where every server follows another one, nobody takes writes.
-      const hasMaster = site.draft.redis.some(({ node }) => node.config.replicaof === null);
-      if (replicas.length === 0 || !hasMaster) return others;
+      // If every server is a replica, no master accepts writes.
+      const hasMaster = context.draft.redis.some(({ node }) => node.config.replicaof === null);
+      if (replicas.length === 0 || !hasMaster) return writableReplicaHits;
       const fault: Fault = { outage: 'cut-off', group };
       if (minReplicasToWrite === 0 || minReplicasMaxLagSec === 0) {
         const directive = minReplicasToWrite === 0 ? 'min-replicas-to-write' : 'min-replicas-max-lag';
@@ -47,27 +50,28 @@ export const noWriteFence: PlayedRule = {
           {
             at: lineOf(master, directive),
             message,
-            mend: onAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, site),
+            fix: onAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, context),
             edits: fenceFor(serversOf(group)),
             fault,
           },
-          ...others,
+          ...writableReplicaHits,
         ];
       }
-      const failoverMs = Math.max(...watchers.map((watcher) => watcher.master.downAfterMs)) + AFTER_DOWN_MS;
-      const fenceMs = minReplicasMaxLagSec * 1000 + LATE_MS;
-      if (watchers.length === 0 || minReplicasMaxLagSec <= LEAST_LAG_SEC || fenceMs <= failoverMs)
-        return others;
+      const failoverMs =
+        Math.max(...monitors.map((monitor) => monitor.master.downAfterMs)) + FAILOVER_OVERHEAD_MS;
+      const fenceMs = minReplicasMaxLagSec * 1000 + FENCE_DELAY_MS;
+      if (monitors.length === 0 || minReplicasMaxLagSec <= MIN_LAG_SEC || fenceMs <= failoverMs)
+        return writableReplicaHits;
       const message = `${nameOf(master)} takes writes for up to ${setting(fenceMs)} after it was cut off, when another master may be there already: what both take, the old one loses.`;
       return [
         {
           at: lineOf(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
-          mend: onAllNodes(['min-replicas-max-lag 3'], master, site),
+          fix: onAllNodes(['min-replicas-max-lag 3'], master, context),
           edits: lagFor(serversOf(group)),
           fault,
         },
-        ...others,
+        ...writableReplicaHits,
       ];
     }),
 };

@@ -4,10 +4,12 @@ import { isForSwarm } from '../../compose/reading/swarm.ts';
 import type { PlayedRule } from '../rule.ts';
 import type { LintContext } from '../site.ts';
 
-/** The container that has every server and every Sentinel; null: there are several. */
+/** Returns the container that runs all servers and Sentinels. Null if there is no such container. */
 function onlyContainer({ compose, draft }: LintContext): string | null {
-  const places = new Set([...(compose?.origins.values() ?? [])].map(({ place }) => place.name));
-  return places.size === 1 && draft.redis.length > 1 && draft.sentinels.length > 0 ? [...places][0]! : null;
+  const containers = new Set([...(compose?.origins.values() ?? [])].map(({ place }) => place.name));
+  return containers.size === 1 && draft.redis.length > 1 && draft.sentinels.length > 0
+    ? [...containers][0]!
+    : null;
 }
 
 export const oneMachine: PlayedRule = {
@@ -17,20 +19,20 @@ export const oneMachine: PlayedRule = {
   costs: 'The machine fails, and with it every Redis and every Sentinel.',
   mend: 'Nodes and Sentinels on three machines.',
   source: 'Redis documentation, "Example Sentinel deployments"',
-  find: (site) => {
+  find: (context) => {
     const {
       compose,
       boxes,
       draft,
       groups: [group],
-    } = site;
+    } = context;
     if (compose === null || boxes.size > 0) return [];
-    // A swarm has several machines.
+    // A Docker Swarm has several machines.
     const isElsewhere = ({ machine, service }: Place) => machine !== undefined || isForSwarm(service.yaml);
     if ([...compose.origins.values()].some(({ place }) => isElsewhere(place))) return [];
     const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? startOf(draft.file);
     const fault = { outage: 'reboot', group } as const;
-    const container = onlyContainer(site);
+    const container = onlyContainer(context);
     if (container === null) {
       const message =
         'All nodes and all Sentinels are on one machine: it fails, and nobody is left to take over.';

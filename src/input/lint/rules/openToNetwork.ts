@@ -13,22 +13,23 @@ export const openToNetwork: PlayedRule = {
   costs: 'One FLUSHALL, REPLICAOF or SENTINEL REMOVE of anybody is an outage.',
   mend: 'Publish the port on 127.0.0.1 only, or set passwords.',
   source: 'Redis documentation, "Security"; protected mode is off in the official image',
-  find: (site) => {
-    const { draft, compose, groups } = site;
-    const open = [...draft.redis, ...draft.sentinels].filter(
+  find: (context) => {
+    const { draft, compose, groups } = context;
+    const exposed = [...draft.redis, ...draft.sentinels].filter(
       (each) =>
         (exposureOf(compose, each) === 'everybody' || (compose === null && isUnlocked(each))) &&
         needsNoAuth(each.node.config) &&
-        // Of a Sentinel it is mostly the password of its master.
-        (each.node.kind === 'sentinel' || !isCutShort(site, each)) &&
+        // A truncated server line may have set a password. A truncated Sentinel line is usually the master's
+        // password, not its own.
+        (each.node.kind === 'sentinel' || !isCutShort(context, each)) &&
         !isProtected(each.node.config, each.node.config),
     );
-    const [first] = open;
+    const [first] = exposed;
     if (first === undefined) return [];
-    const can = first.node.kind === 'sentinel' ? 'tell them to forget the master' : 'delete all data';
+    const threat = first.node.kind === 'sentinel' ? 'tell them to forget the master' : 'delete all data';
     const isPublished = compose !== null && !isOnHost(compose, first);
-    const message = `Anybody on the network can ${can}: ${list(open.map(nameOf))} ${open.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to everybody'} without a password.`;
-    const names = open.map(nameOf);
+    const message = `Anybody on the network can ${threat}: ${list(exposed.map(nameOf))} ${exposed.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to everybody'} without a password.`;
+    const names = exposed.map(nameOf);
     const fault: Fault =
       first.node.kind === 'sentinel'
         ? { outage: 'forgotten', group: groups[0], nodes: names }
@@ -38,7 +39,7 @@ export const openToNetwork: PlayedRule = {
       {
         at: compose === null ? lineOf(first, 'protected-mode') : portAt(compose, first),
         message,
-        mend: 'requirepass and masterauth, and sentinel auth-pass',
+        fix: 'requirepass and masterauth, and sentinel auth-pass',
         fault,
       },
     ];

@@ -8,5 +8,5 @@ export const passwordsDiffer: PlayedRule = {
   costs: 'Replicas that are refused have no data, Sentinels that are refused promote nobody.',
   mend: 'One password for all nodes, as requirepass, masterauth and auth-pass.',
   source: 'syncWithMaster, sentinelSendAuthIfNeeded; R-RSM-6, R-RSM-8',
-  find: (site) => [...site.groups.flatMap(misfitsIn), ...misfitsAmong(site)],
+  find: (context) => [...context.groups.flatMap(misfitsIn), ...misfitsAmong(context)],
 };

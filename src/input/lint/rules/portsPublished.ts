@@ -13,12 +13,12 @@ export const portsPublished: UnplayedRule = {
   source: 'Redis documentation, "Security"',
   unplayed: 'needs-an-intruder',
   find: ({ draft, compose }) => {
-    const open = [...draft.redis, ...draft.sentinels].filter(
+    const exposed = [...draft.redis, ...draft.sentinels].filter(
       (each) => exposureOf(compose, each) === 'everybody' && !needsNoAuth(each.node.config),
     );
-    const [first] = open;
+    const [first] = exposed;
     if (first === undefined) return [];
-    const message = `${list(open.map(nameOf))} can be reached from everywhere: only the password protects ${open.length === 1 ? 'it' : 'them'}.`;
+    const message = `${list(exposed.map(nameOf))} can be reached from everywhere: only the password protects ${exposed.length === 1 ? 'it' : 'them'}.`;
     return [{ at: portAt(compose, first), message }];
   },
 };

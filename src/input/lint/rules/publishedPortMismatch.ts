@@ -10,79 +10,92 @@ import { toldTo } from '../services.ts';
 import { type LintContext, lineOf, nameOf } from '../site.ts';
 import { missing } from '../starting.ts';
 
-/** Ports that people give to servers and Sentinels: others may be those of another program in the container. */
-const USUAL = /^[12]?63\d\d$|^70\d\d$/;
+/**
+ * Ports typically used for Redis and Sentinel. Other ports may belong to another program in the container.
+ */
+const TYPICAL_PORTS = /^[12]?63\d\d$|^70\d\d$/;
 
-function publishedInVain({ compose, draft }: LintContext): readonly Hit[] {
+function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit[] {
   const nodes = [...draft.redis, ...draft.sentinels];
   const services = new Map(
     nodes.flatMap((each) => {
       const origin = compose?.origins.get(nameOf(each));
-      const isAlone = origin !== undefined && origin.place.sharesWith === null;
-      return isAlone ? [[origin.place.service, each] as const] : [];
+      const hasOwnNetwork = origin !== undefined && origin.place.sharesWith === null;
+      return hasOwnNetwork ? [[origin.place.service, each] as const] : [];
     }),
   );
   return [...services].flatMap(([service, first]) => {
-    const beside = nodes.filter((each) => nodesBeside(nameOf(first), draft.wiring).includes(nameOf(each)));
-    if (beside.some((each) => draft.unread?.includes(nameOf(each)))) return [];
-    const deaf = service.ports.find(
-      ({ target }) => USUAL.test(String(target)) && !beside.some(({ node }) => listensOn(node, target)),
+    const colocated = nodes.filter((each) => nodesBeside(nameOf(first), draft.wiring).includes(nameOf(each)));
+    if (colocated.some((each) => draft.unread?.includes(nameOf(each)))) return [];
+    const unusedPort = service.ports.find(
+      ({ target }) =>
+        TYPICAL_PORTS.test(String(target)) && !colocated.some(({ node }) => listensOn(node, target)),
     );
-    if (deaf === undefined) return [];
-    const ports = list(beside.map(({ node }) => String(node.config.port)));
-    const message = `${service.name} publishes its port ${deaf.target}, where nothing listens: it listens on ${ports}.`;
+    if (unusedPort === undefined) return [];
+    const ports = list(colocated.map(({ node }) => String(node.config.port)));
+    const message = `${service.name} publishes its port ${unusedPort.target}, where nothing listens: it listens on ${ports}.`;
     return [{ at: child(service.yaml, 'ports')?.at ?? service.at, message }];
   });
 }
 
-interface Asked {
-  readonly who: string;
+interface Connection {
+  readonly caller: string;
   readonly node: RedisDraft | SentinelDraft | undefined;
   readonly host: string;
   readonly port: number | null;
   readonly at: Position;
 }
 
-/** Whom applications, Sentinels and replicas ask, and at which port. */
-function askedIn(site: LintContext): readonly Asked[] {
-  const { draft, watches } = site;
+/** Lists the connections that applications, Sentinels and replicas are configured to make. */
+function listConnections(context: LintContext): readonly Connection[] {
+  const { draft, monitorSets } = context;
   const nodes = [...draft.redis, ...draft.sentinels];
-  const named = (name: string | undefined) => nodes.find((each) => nameOf(each) === name);
+  const nodeNamed = (name: string | undefined) => nodes.find((each) => nameOf(each) === name);
   return [
-    ...watches.flatMap(({ watchers }) =>
-      watchers.map(({ sentinel, master: { host, port }, at }) => {
-        const who = nameOf(sentinel);
-        return { who, host, port, at, node: redisAt(draft, { host, port }, who) };
+    ...monitorSets.flatMap(({ monitors }) =>
+      monitors.map(({ sentinel, master: { host, port }, at }) => {
+        const caller = nameOf(sentinel);
+        return { caller, host, port, at, node: redisAt(draft, { host, port }, caller) };
       }),
     ),
     ...draft.redis.flatMap((replica) => {
       const { replicaof } = replica.node.config;
-      const who = nameOf(replica);
+      const caller = nameOf(replica);
       return replicaof === null
         ? []
-        : [{ who, ...replicaof, at: lineOf(replica, 'replicaof'), node: redisAt(draft, replicaof, who) }];
+        : [
+            {
+              caller,
+              ...replicaof,
+              at: lineOf(replica, 'replicaof'),
+              node: redisAt(draft, replicaof, caller),
+            },
+          ];
     }),
-    ...toldTo(site).map(({ service, nodes: [name, ...others], host, port, at }) => ({
-      ...{ who: service.name, host, port, at },
-      node: others.length === 0 ? named(name) : undefined,
+    ...toldTo(context).map(({ service, nodes: [name, ...others], host, port, at }) => ({
+      ...{ caller: service.name, host, port, at },
+      node: others.length === 0 ? nodeNamed(name) : undefined,
     })),
   ];
 }
 
-/** Containers reach each other at the ports that servers listen on; those of the host are for others. */
-function usedWithin(site: LintContext): readonly PlayedHit[] {
-  const wrong = askedIn(site).find(({ node, host, port }) => {
-    const place = node === undefined ? undefined : site.compose?.origins.get(nameOf(node))?.place;
-    const isOfHost = place?.service.ports.some(
+/**
+ * Finds a published host port that is used inside the Docker network, where containers must use the port that
+ * the server listens on.
+ */
+function findHostPortUsedInternally(context: LintContext): readonly PlayedHit[] {
+  const wrong = listConnections(context).find(({ node, host, port }) => {
+    const container = node === undefined ? undefined : context.compose?.origins.get(nameOf(node))?.place;
+    const isHostPort = container?.service.ports.some(
       ({ published, target }) => published === port && target !== port,
     );
-    return port !== null && place?.names.includes(host) && isOfHost && !listensOn(node!.node, port);
+    return port !== null && container?.names.includes(host) && isHostPort && !listensOn(node!.node, port);
   });
   if (wrong === undefined) return [];
-  const { who, host, port, at, node } = wrong;
-  const message = `${who} asks ${host} at port ${port}, which is one of the host: within the network it listens on ${node!.node.config.port}.`;
-  const isNode = [...site.draft.redis, ...site.draft.sentinels].some((each) => nameOf(each) === who);
-  return [{ at, message, fault: isNode ? missing(site, [who]) : null }];
+  const { caller, host, port, at, node } = wrong;
+  const message = `${caller} asks ${host} at port ${port}, which is one of the host: within the network it listens on ${node!.node.config.port}.`;
+  const isNode = [...context.draft.redis, ...context.draft.sentinels].some((each) => nameOf(each) === caller);
+  return [{ at, message, fault: isNode ? missing(context, [caller]) : null }];
 }
 
 export const publishedPortMismatch: PlayedRule = {
@@ -92,5 +105,8 @@ export const publishedPortMismatch: PlayedRule = {
   costs: 'Nobody reaches the server there.',
   mend: 'Publish the port that the server listens on, and use that one within the network.',
   source: 'Compose specification, `ports`',
-  find: (site) => [...about(publishedInVain(site), null), ...usedWithin(site)],
+  find: (context) => [
+    ...about(findUnusedPublishedPorts(context), null),
+    ...findHostPortUsedInternally(context),
+  ],
 };

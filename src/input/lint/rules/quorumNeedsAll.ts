@@ -9,27 +9,27 @@ export const quorumNeedsAll: PlayedRule = {
   costs: 'With one Sentinel down there is no failover any more.',
   mend: 'Three Sentinels and quorum 2.',
   source: 'sentinelGetLeader; S-ELECT-2',
-  find: (site) =>
-    !isWhole(site, 'sentinel')
+  find: (context) =>
+    !isWhole(context, 'sentinel')
       ? []
-      : site.watches.flatMap(({ name, watchers }) => {
-          const { length } = watchers;
-          const isNeeded = ({ master }: Watcher) => Math.max(master.quorum, majority(length)) === length;
-          if (length < 2 || !watchers.every(isNeeded)) return [];
-          const [needy] = watchers;
-          const group = groupOf(site, needy);
+      : context.monitorSets.flatMap(({ name, monitors }) => {
+          const { length } = monitors;
+          const needsAll = ({ master }: Watcher) => Math.max(master.quorum, majority(length)) === length;
+          if (length < 2 || !monitors.every(needsAll)) return [];
+          const [first] = monitors;
+          const group = groupOf(context, first);
           const why =
             majority(length) === length
               ? `A leader needs the votes of ${length} of the ${length} Sentinels`
-              : `Quorum ${needy.master.quorum} asks for all ${length} Sentinels`;
+              : `Quorum ${first.master.quorum} asks for all ${length} Sentinels`;
           return [
             {
-              at: needy.at,
+              at: first.at,
               message: `${why} of ${name}: with one of them down nobody takes over.`,
               fault: {
                 outage: 'no-failover',
                 group,
-                nodes: [nameOf(needy.sentinel), ...(group === undefined ? [] : [nameOf(group.master)])],
+                nodes: [nameOf(first.sentinel), ...(group === undefined ? [] : [nameOf(group.master)])],
               },
             },
           ];

@@ -2,11 +2,12 @@ import { nodesBeside } from '../../../domain/deployment/whereabouts.ts';
 import type { PlayedRule } from '../rule.ts';
 import { groupOf, type LintContext, nameOf, type Watcher } from '../site.ts';
 
-/** Whether anything can come between it and the master. */
-function isApart(site: LintContext, watcher: Watcher): boolean {
-  const master = groupOf(site, watcher)?.master;
+/** Whether a Sentinel runs on another machine than the master, so that a partition can separate them. */
+function isOnOtherMachine(context: LintContext, monitor: Watcher): boolean {
+  const master = groupOf(context, monitor)?.master;
   return (
-    master !== undefined && !nodesBeside(nameOf(master), site.draft.wiring).includes(nameOf(watcher.sentinel))
+    master !== undefined &&
+    !nodesBeside(nameOf(master), context.draft.wiring).includes(nameOf(monitor.sentinel))
   );
 }
 
@@ -17,17 +18,21 @@ export const quorumOne: PlayedRule = {
   costs: 'One Sentinel that cannot reach a healthy master is enough to have it replaced.',
   mend: 'Quorum 2.',
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
-  find: (site) =>
-    site.watches.flatMap(({ name, watchers }) => {
-      const all = watchers.filter(({ master }) => master.quorum === 1);
-      const hasty = all.find((watcher) => isApart(site, watcher)) ?? all[0];
-      if (hasty === undefined || watchers.length < 2) return [];
+  find: (context) =>
+    context.monitorSets.flatMap(({ name, monitors }) => {
+      const all = monitors.filter(({ master }) => master.quorum === 1);
+      const offender = all.find((monitor) => isOnOtherMachine(context, monitor)) ?? all[0];
+      if (offender === undefined || monitors.length < 2) return [];
       const message = `Quorum 1: a single Sentinel with a bad connection has ${name} replaced, healthy or not, if most of the others give it their votes.`;
       return [
         {
-          at: hasty.at,
+          at: offender.at,
           message,
-          fault: { outage: 'one-blind', group: groupOf(site, hasty), nodes: [nameOf(hasty.sentinel)] },
+          fault: {
+            outage: 'one-blind',
+            group: groupOf(context, offender),
+            nodes: [nameOf(offender.sentinel)],
+          },
         },
       ];
     }),

@@ -2,29 +2,29 @@ import { inWords } from '../../../util/text/numbers.ts';
 import type { PlayedHit, PlayedRule } from '../rule.ts';
 import { groupOf, isWhole, type LintContext, nameOf, type Watch, type Watcher } from '../site.ts';
 
-/** Those that watch one server: Sentinels may mean several by one name. */
-function companies(site: LintContext, { watchers }: Watch): readonly (readonly Watcher[])[] {
-  const groups = new Set(watchers.flatMap((watcher) => groupOf(site, watcher) ?? []));
-  if (groups.size < 2) return [watchers];
-  return [...groups].map((group) => watchers.filter((watcher) => group.watchers.includes(watcher)));
+/** Groups Sentinels by the master that they actually monitor: they may use one name for different masters. */
+function splitByMaster(context: LintContext, { monitors }: Watch): readonly (readonly Watcher[])[] {
+  const groups = new Set(monitors.flatMap((monitor) => groupOf(context, monitor) ?? []));
+  if (groups.size < 2) return [monitors];
+  return [...groups].map((group) => monitors.filter((monitor) => group.monitors.includes(monitor)));
 }
 
-function hitOf(site: LintContext, { name, watchers }: Watch, company: readonly Watcher[]): PlayedHit | null {
-  const [greedy, ...others] = company.filter(({ master }) => master.quorum > company.length);
-  if (greedy === undefined) return null;
-  const group = groupOf(site, greedy);
-  const isAll = others.length + 1 === company.length;
-  const isOneOfSeveral = company.length < watchers.length && group !== undefined;
-  const whom = isOneOfSeveral ? nameOf(group.master) : name;
-  const there = `${inWords(company.length)} ${company.length === 1 ? 'Sentinel watches' : 'Sentinels watch'} ${whom}`;
-  const besides = isOneOfSeveral ? `, and the others mean another server by ${name}` : '';
-  const then = isAll
+function hitOf(context: LintContext, { name, monitors }: Watch, peers: readonly Watcher[]): PlayedHit | null {
+  const [offender, ...others] = peers.filter(({ master }) => master.quorum > peers.length);
+  if (offender === undefined) return null;
+  const group = groupOf(context, offender);
+  const isAll = others.length + 1 === peers.length;
+  const isOneOfSeveral = peers.length < monitors.length && group !== undefined;
+  const masterName = isOneOfSeveral ? nameOf(group.master) : name;
+  const countText = `${inWords(peers.length)} ${peers.length === 1 ? 'Sentinel watches' : 'Sentinels watch'} ${masterName}`;
+  const mismatchNote = isOneOfSeveral ? `, and the others mean another server by ${name}` : '';
+  const effect = isAll
     ? 'when the master dies, nobody takes over'
-    : `${nameOf(greedy.sentinel)} never starts a failover`;
+    : `${nameOf(offender.sentinel)} never starts a failover`;
   return {
-    at: greedy.at,
+    at: offender.at,
     severity: isAll ? 'error' : 'warning',
-    message: `Quorum ${greedy.master.quorum} is out of reach, as ${there}${besides}: ${then}.`,
+    message: `Quorum ${offender.master.quorum} is out of reach, as ${countText}${mismatchNote}: ${effect}.`,
     fault: { outage: 'no-failover', group },
   };
 }
@@ -36,10 +36,10 @@ export const quorumUnreachable: PlayedRule = {
   costs: 'The master dies, one Sentinel after the other sees it, and nothing follows.',
   mend: 'Three Sentinels and quorum 2.',
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
-  find: (site) =>
-    !isWhole(site, 'sentinel')
+  find: (context) =>
+    !isWhole(context, 'sentinel')
       ? []
-      : site.watches.flatMap((watch) =>
-          companies(site, watch).flatMap((company) => hitOf(site, watch, company) ?? []),
+      : context.monitorSets.flatMap((monitorSet) =>
+          splitByMaster(context, monitorSet).flatMap((peers) => hitOf(context, monitorSet, peers) ?? []),
         ),
 };

@@ -9,11 +9,14 @@ export const replicaUnusable: PlayedRule = {
   costs: 'It is never promoted, and after a failover it goes on following the old master.',
   mend: 'Announce what is true, set a password or protected-mode no, and follow the master itself.',
   source: 'sentinelRefreshInstanceInfo, sentinelSelectSlave; S-ROLE-5',
-  find: (site) => [
-    ...about(oncePerLine(saidOf(site, 'replica-unusable')), { outage: 'no-failover', group: site.groups[0] }),
-    ...site.groups.flatMap((group) =>
-      [closedIn, itsOwnReplica, apartFrom, astrayIn, behindReplicas, behindHost].flatMap((look) =>
-        look(site, group),
+  find: (context) => [
+    ...about(oncePerLine(saidOf(context, 'replica-unusable')), {
+      outage: 'no-failover',
+      group: context.groups[0],
+    }),
+    ...context.groups.flatMap((group) =>
+      [closedIn, itsOwnReplica, apartFrom, astrayIn, behindReplicas, behindHost].flatMap((check) =>
+        check(context, group),
       ),
     ),
   ],

@@ -2,7 +2,7 @@ import { keptBy, type Loss } from '../rewriting.ts';
 import type { PlayedRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-const WHY: Readonly<Record<Loss, string>> = {
+const LOSS_DESCRIPTIONS: Readonly<Record<Loss, string>> = {
   'no-file': 'There is no configuration file in which Redis could note a new role',
   'command-line': 'The role stands in the command',
   'written-anew': 'Each start gives the first role again',
@@ -11,7 +11,7 @@ const WHY: Readonly<Record<Loss, string>> = {
   'not-owned': 'The file belongs to another user than redis, who cannot note a new role there',
 };
 
-const MEND = 'A folder with the configuration file for each node, copied there at the first start only.';
+const FIX = 'A folder with the configuration file for each node, copied there at the first start only.';
 
 export const rolesNotKept: PlayedRule = {
   id: 'roles-not-kept',
@@ -19,29 +19,30 @@ export const rolesNotKept: PlayedRule = {
   when: 'A node that restarts takes its first role: it stands on the command line, in the environment, or in a file that Redis cannot rewrite.',
   costs:
     'A promoted replica that restarts follows the first master again, and nobody can write until the Sentinels have found out. When all restart, the data of the first master wins, however old.',
-  mend: MEND,
+  mend: FIX,
   source: 'sentinelSendSlaveOf, configRewriteCommand; R-LOSS-14',
-  find: (site) =>
-    site.groups.flatMap((group) => {
+  find: (context) =>
+    context.groups.flatMap((group) => {
       const { master, replicas } = group;
       if (replicas.length === 0) return [];
-      // Who follows by an order of the Sentinels alone starts as a master, which it is once it is promoted.
-      const told = replicas.filter(({ node }) => node.config.replicaof !== null);
-      const lossy = [...told, master]
-        .filter((server) => !site.draft.unread?.includes(nameOf(server)))
-        .map((server) => ({ server, ...keptBy(site, server) }))
+      // A replica without `replicaof` in its config restarts as a master, which is correct once it has been
+      // promoted.
+      const configuredReplicas = replicas.filter(({ node }) => node.config.replicaof !== null);
+      const lossy = [...configuredReplicas, master]
+        .filter((server) => !context.draft.unread?.includes(nameOf(server)))
+        .map((server) => ({ server, ...keptBy(context, server) }))
         .filter(({ loss }) => loss !== null);
       const [first] = lossy;
       if (first === undefined) return [];
-      const why = WHY[first.loss!];
-      const then =
+      const why = LOSS_DESCRIPTIONS[first.loss!];
+      const effect =
         first.server === master
           ? `${nameOf(master)} comes back as a second master after each failover`
           : `a replica that was promoted follows ${nameOf(master)} again after a restart`;
-      // The scripts of bitnami's images write the role at each start, whatever is mounted.
-      const isOfBitnami = site.compose?.origins.get(nameOf(first.server))?.image.flavour === 'bitnami';
-      const mend = isOfBitnami ? { mend: `The official image. ${MEND}` } : {};
+      // The start scripts of Bitnami images rewrite the role on every start, whatever is mounted.
+      const isBitnami = context.compose?.origins.get(nameOf(first.server))?.image.flavour === 'bitnami';
+      const fix = isBitnami ? { fix: `The official image. ${FIX}` } : {};
       const fault = { outage: 'new-master-restarts', group } as const;
-      return [{ at: first.at, message: `${why}: ${then}.`, ...mend, fault }];
+      return [{ at: first.at, message: `${why}: ${effect}.`, ...fix, fault }];
     }),
 };

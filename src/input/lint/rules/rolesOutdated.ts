@@ -10,5 +10,5 @@ export const rolesOutdated: UnplayedRule = {
   mend: 'The sentinel monitor line of the first master, without the lines that Sentinel added.',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-5',
   unplayed: 'at-the-start',
-  find: (site) => oncePerLine(saidOf(site, 'roles-outdated')),
+  find: (context) => oncePerLine(saidOf(context, 'roles-outdated')),
 };

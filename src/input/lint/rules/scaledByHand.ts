@@ -2,17 +2,17 @@ import { inWords } from '../../../util/text/numbers.ts';
 import type { Hit, UnplayedRule } from '../rule.ts';
 import { type LintContext, nameOf, type Watch } from '../site.ts';
 
-/** Without what stands beside the compose files alone. */
-function hitOf({ compose }: LintContext, { watchers }: Watch): Hit | null {
+/** Checks whether the quorum is still reached without the `--scale` options found in a README or script. */
+function hitOf({ compose }: LintContext, { monitors }: Watch): Hit | null {
   const services = new Set(
-    watchers.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.place.service ?? []),
+    monitors.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.place.service ?? []),
   );
   const scaled = [...services].filter(({ scale, count }) => scale !== undefined && scale.count === count);
   const [first] = scaled;
-  const plain = watchers.length - scaled.reduce((sum, { count }) => sum + count - 1, 0);
-  const quorum = Math.max(...watchers.map(({ master }) => master.quorum));
-  if (first === undefined || plain >= quorum || watchers.length < quorum) return null;
-  const started = `${inWords(plain)} of ${inWords(watchers.length)} Sentinels`;
+  const unscaledCount = monitors.length - scaled.reduce((sum, { count }) => sum + count - 1, 0);
+  const quorum = Math.max(...monitors.map(({ master }) => master.quorum));
+  if (first === undefined || unscaledCount >= quorum || monitors.length < quorum) return null;
+  const started = `${inWords(unscaledCount)} of ${inWords(monitors.length)} Sentinels`;
   const options = scaled.map(({ name, count }) => `--scale ${name}=${count}`).join(' ');
   return {
     at: first.scale!.at,
@@ -28,5 +28,5 @@ export const scaledByHand: UnplayedRule = {
   mend: 'deploy: { replicas: 3 } for the service of the Sentinels, in the compose file.',
   source: 'Docker documentation, "docker compose up"',
   unplayed: 'outside-of-redis',
-  find: (site) => site.watches.flatMap((watch) => hitOf(site, watch) ?? []),
+  find: (context) => context.monitorSets.flatMap((monitorSet) => hitOf(context, monitorSet) ?? []),
 };

@@ -12,19 +12,21 @@ interface Script {
   readonly at: Position;
 }
 
-/** A file of this machine that Docker, or the entry point of the official images, calls as a program, though it is none. */
-function refusedScript({ place: { service }, image, server }: Origin): Script | null {
+/**
+ * Finds a host file that Docker or the official entrypoint runs as a program although it is not executable.
+ */
+function findNonExecutableScript({ place: { service }, image, server }: Origin): Script | null {
   const { entrypoint, command, at } = service;
   const first = (entrypoint?.words ?? image.entrypoint)[0];
   const second = (command?.words ?? (entrypoint === null ? image.command : []))[0];
-  const called = first === undefined || posix.basename(first) === 'docker-entrypoint.sh' ? second : first;
-  if (called === undefined) return null;
-  const path = called.includes('/')
-    ? posix.resolve(image.workingFolder, called)
-    : posix.join('/usr/local/bin', called);
+  const program = first === undefined || posix.basename(first) === 'docker-entrypoint.sh' ? second : first;
+  if (program === undefined) return null;
+  const path = program.includes('/')
+    ? posix.resolve(image.workingFolder, program)
+    : posix.join('/usr/local/bin', program);
   const entry = entryOf(server.files, path);
   if (entry?.kind !== 'file' || entry.origin === null || canRun(server, image, path)) return null;
-  return { file: entry.origin, at: (called === first ? entrypoint?.at : command?.at) ?? at };
+  return { file: entry.origin, at: (program === first ? entrypoint?.at : command?.at) ?? at };
 }
 
 export const scriptNotExecutable: PlayedRule = {
@@ -34,20 +36,20 @@ export const scriptNotExecutable: PlayedRule = {
   costs: 'Docker says "permission denied", and the container does not start.',
   mend: 'chmod +x',
   source: 'execve(2): EACCES',
-  find: (site) => {
-    const found = [...(site.compose?.origins ?? [])].flatMap(([name, origin]) => {
-      const script = refusedScript(origin);
+  find: (context) => {
+    const scripts = [...(context.compose?.origins ?? [])].flatMap(([name, origin]) => {
+      const script = findNonExecutableScript(origin);
       return script === null ? [] : [{ name, ...script }];
     });
-    return [...new Set(found.map(({ file }) => file))].map((file): PlayedHit => {
-      const own = found.filter((each) => each.file === file);
-      const names = own.map(({ name }) => name);
-      const fault = missing(site, names);
+    return [...new Set(scripts.map(({ file }) => file))].map((file): PlayedHit => {
+      const users = scripts.filter((each) => each.file === file);
+      const names = users.map(({ name }) => name);
+      const fault = missing(context, names);
       return {
-        at: own[0]!.at,
+        at: users[0]!.at,
         message: `${file} is not executable: Docker cannot start ${list(names)}.`,
-        mend: `chmod +x ${file}`,
-        fault: fault && { ...fault, useless: names },
+        fix: `chmod +x ${file}`,
+        fault: fault && { ...fault, unusableNodes: names },
       };
     });
   },

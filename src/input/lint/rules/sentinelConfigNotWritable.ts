@@ -11,25 +11,28 @@ export const sentinelConfigNotWritable: PlayedRule = {
   costs: 'The Sentinel exits at its start.',
   mend: 'Mount a folder that it may write, and copy a template there at the first start.',
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
-  find: (site) => {
-    const files = site.draft.sentinels.map((sentinel) => ({ sentinel, ...keptBy(site, sentinel) }));
-    const told = (loss: Loss, severity: Severity, why: string): PlayedHit[] => {
-      const refused = files.filter((file) => file.loss === loss);
-      if (refused.length === 0) return [];
-      const names = refused.map(({ sentinel }) => nameOf(sentinel));
-      const exits = refused.length === 1 ? 'exits at its start' : 'exit at their start';
+  find: (context) => {
+    const files = context.draft.sentinels.map((sentinel) => ({ sentinel, ...keptBy(context, sentinel) }));
+    const hitsFor = (loss: Loss, severity: Severity, why: string): PlayedHit[] => {
+      const affected = files.filter((file) => file.loss === loss);
+      if (affected.length === 0) return [];
+      const names = affected.map(({ sentinel }) => nameOf(sentinel));
+      const exits = affected.length === 1 ? 'exits at its start' : 'exit at their start';
       return [
         {
-          at: refused[0]!.at,
+          at: affected[0]!.at,
           severity,
           message: `${why}, and a Sentinel must write its file: ${list(names)} ${exits}.`,
-          fault: { ...agreedBy(site.groups[0], names), ...(loss === 'not-owned' ? { useless: names } : {}) },
+          fault: {
+            ...agreedBy(context.groups[0], names),
+            ...(loss === 'not-owned' ? { unusableNodes: names } : {}),
+          },
         },
       ];
     };
     return [
-      ...told('read-only', 'error', 'The file is mounted read-only'),
-      ...told(
+      ...hitsFor('read-only', 'error', 'The file is mounted read-only'),
+      ...hitsFor(
         'not-owned',
         'warning',
         'On Linux the file belongs to another user than redis, as whom the image runs redis-server',

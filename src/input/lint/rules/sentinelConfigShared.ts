@@ -12,33 +12,33 @@ export const sentinelConfigShared: PlayedRule = {
   costs: 'They take one another for themselves, and never agree.',
   mend: 'A folder for each Sentinel, and no myid line in a file that is copied.',
   source: 'sentinelFlushConfig, sentinelProcessHelloMessage; S-HELLO-4',
-  find: (site) => {
-    const { sentinels } = site.draft;
-    const twins = (keyOf: (sentinel: SentinelDraft) => string) =>
+  find: (context) => {
+    const { sentinels } = context.draft;
+    const duplicatesBy = (keyOf: (sentinel: SentinelDraft) => string) =>
       sentinels.filter(
-        (sentinel, place) =>
+        (sentinel, index) =>
           keyOf(sentinel) !== '' &&
-          sentinels.some((other, at) => at !== place && keyOf(other) === keyOf(sentinel)),
+          sentinels.some((other, at) => at !== index && keyOf(other) === keyOf(sentinel)),
       );
-    const sharing = twins((sentinel) => fileOf(site, sentinel));
-    const alike = twins(({ node }) => node.config.myId);
+    const sameFile = duplicatesBy((sentinel) => fileOf(context, sentinel));
+    const sameId = duplicatesBy(({ node }) => node.config.myId);
     return [
-      ...(sharing.length === 0
+      ...(sameFile.length === 0
         ? []
         : [
             {
-              at: keptBy(site, sharing[0]!).at,
-              message: `${list(sharing.map(nameOf))} write into one file: each overwrites what the others know, and takes their id.`,
-              fault: agreedBy(site.groups[0], sharing.map(nameOf)),
+              at: keptBy(context, sameFile[0]!).at,
+              message: `${list(sameFile.map(nameOf))} write into one file: each overwrites what the others know, and takes their id.`,
+              fault: agreedBy(context.groups[0], sameFile.map(nameOf)),
             },
           ]),
-      ...(alike.length === 0
+      ...(sameId.length === 0
         ? []
         : [
             {
-              at: lineOf(alike[0]!, 'myid'),
-              message: `${list(alike.map(nameOf))} have the same myid, and take one another for themselves: they never agree.`,
-              fault: agreedBy(site.groups[0], alike.map(nameOf)),
+              at: lineOf(sameId[0]!, 'myid'),
+              message: `${list(sameId.map(nameOf))} have the same myid, and take one another for themselves: they never agree.`,
+              fault: agreedBy(context.groups[0], sameId.map(nameOf)),
             },
           ]),
     ];

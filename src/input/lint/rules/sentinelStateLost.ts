@@ -9,10 +9,10 @@ export const sentinelStateLost: PlayedRule = {
   costs: 'After a failover and a restart it watches the first master again, under a new id.',
   mend: 'Mount a folder in place of the file, and write the file only if it is missing.',
   source: 'rewriteConfigOverwriteFile, sentinelFlushConfig; S-PERSIST-1',
-  find: (site) => {
-    const lossy = site.draft.sentinels
+  find: (context) => {
+    const lossy = context.draft.sentinels
       .filter(({ node }) => node.config.masters.length > 0)
-      .map((sentinel) => ({ sentinel, ...keptBy(site, sentinel) }))
+      .map((sentinel) => ({ sentinel, ...keptBy(context, sentinel) }))
       .filter(({ loss }) => loss === 'mounted-alone' || loss === 'written-anew');
     const [first] = lossy;
     if (first === undefined) return [];
@@ -20,8 +20,8 @@ export const sentinelStateLost: PlayedRule = {
       first.loss === 'mounted-alone'
         ? 'A file that is mounted alone cannot be replaced'
         : 'Each start writes the file anew';
-    const [group] = site.groups;
-    const who = lossy.length === 1 ? nameOf(first.sentinel) : 'a Sentinel';
+    const [group] = context.groups;
+    const subject = lossy.length === 1 ? nameOf(first.sentinel) : 'a Sentinel';
     return [
       {
         at: first.at,
@@ -29,9 +29,9 @@ export const sentinelStateLost: PlayedRule = {
           outage: 'sentinels-restart',
           group,
           nodes: lossy.map(({ sentinel }) => nameOf(sentinel)),
-          heirs: group?.replicas.map(nameOf) ?? [],
+          nextMasterCandidates: group?.replicas.map(nameOf) ?? [],
         },
-        message: `${why}: after a restart ${who} has forgotten every failover, and watches the first master again.`,
+        message: `${why}: after a restart ${subject} has forgotten every failover, and watches the first master again.`,
       },
     ];
   },

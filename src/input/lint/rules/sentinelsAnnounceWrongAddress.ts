@@ -6,8 +6,11 @@ import { agreedBy } from '../fault.ts';
 import type { PlayedRule } from '../rule.ts';
 import { lineOf, nameOf } from '../site.ts';
 
-/** Empty: each says its own. */
-function placeOf({ node: { config } }: SentinelDraft): string {
+/**
+ * Returns the `host:port` that a Sentinel announces. Empty without `announce-ip`: it then announces its own
+ * address.
+ */
+function announcedAddress({ node: { config } }: SentinelDraft): string {
   return config.announceIp ? `${config.announceIp}:${config.announcePort || config.port}` : '';
 }
 
@@ -20,28 +23,30 @@ export const sentinelsAnnounceWrongAddress: PlayedRule = {
   source: 'sentinelSendHello, sentinelProcessHelloMessage; S-HELLO-1, S-HELLO-7',
   find: ({ draft, groups }) => {
     const { sentinels } = draft;
-    const found = foundByOthers(
+    const reachable = foundByOthers(
       sentinels.map(({ node }) => node),
       draft,
     );
-    const lost = sentinels.filter(({ node }) => !found.includes(node));
-    if (lost.length === 0) return [];
-    const back = lost.every(({ node }) => leadsBack(node.config.announceIp ?? '')) ? lost[0] : undefined;
-    const names = list(lost.map(nameOf));
-    const place = placeOf(sentinels[0]!);
-    const isShared = place !== '' && sentinels.every((sentinel) => placeOf(sentinel) === place);
-    const only = isShared && found.length === 1 ? found[0] : undefined;
+    const unreachable = sentinels.filter(({ node }) => !reachable.includes(node));
+    if (unreachable.length === 0) return [];
+    const loopback = unreachable.every(({ node }) => leadsBack(node.config.announceIp ?? ''))
+      ? unreachable[0]
+      : undefined;
+    const names = list(unreachable.map(nameOf));
+    const address = announcedAddress(sentinels[0]!);
+    const isShared = address !== '' && sentinels.every((sentinel) => announcedAddress(sentinel) === address);
+    const soleReachable = isShared && reachable.length === 1 ? reachable[0] : undefined;
     const message =
-      back !== undefined
-        ? `${names} announce ${back.node.config.announceIp}, where whoever calls reaches itself: each takes its own answer for that of the others, and may replace a master alone.`
-        : only !== undefined
-          ? `${list(sentinels.map(nameOf))} announce one address, and ${only.name} alone answers there: while that one is down, nobody replaces a master.`
-          : `The others do not find ${names} where ${lost.length === 1 ? 'it says that it is, and cannot ask it' : 'they say that they are, and cannot ask them'} whether a master is down.`;
+      loopback !== undefined
+        ? `${names} announce ${loopback.node.config.announceIp}, where whoever calls reaches itself: each takes its own answer for that of the others, and may replace a master alone.`
+        : soleReachable !== undefined
+          ? `${list(sentinels.map(nameOf))} announce one address, and ${soleReachable.name} alone answers there: while that one is down, nobody replaces a master.`
+          : `The others do not find ${names} where ${unreachable.length === 1 ? 'it says that it is, and cannot ask it' : 'they say that they are, and cannot ask them'} whether a master is down.`;
     return [
       {
-        at: lineOf(lost[0]!, 'announce-ip', 'announce-port'),
+        at: lineOf(unreachable[0]!, 'announce-ip', 'announce-port'),
         message,
-        fault: agreedBy(groups[0], lost.map(nameOf)),
+        fault: agreedBy(groups[0], unreachable.map(nameOf)),
       },
     ];
   },

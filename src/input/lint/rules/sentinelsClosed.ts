@@ -8,5 +8,5 @@ export const sentinelsClosed: PlayedRule = {
   costs: 'The others take it for dead. Where all are like that, nobody takes over.',
   mend: 'protected-mode no, and no bind, in the sentinel.conf of each.',
   source: 'clientAcceptHandler; S-CONF-4',
-  find: (site) => site.watches.flatMap((watch) => closedSentinels(site, watch)),
+  find: (context) => context.monitorSets.flatMap((monitorSet) => closedSentinels(context, monitorSet)),
 };

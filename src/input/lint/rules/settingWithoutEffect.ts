@@ -10,8 +10,8 @@ export const settingWithoutEffect: UnplayedRule = {
   mend: 'Remove it, or put it where it is read.',
   source: 'The start script of the container, which was run with another value',
   unplayed: 'said-elsewhere',
-  find: (site) => [
-    ...oncePerMessage(saidOf(site, 'setting-without-effect')),
-    ...(site.compose === null ? [] : [...idleVariables(site.compose), ...unreadFiles(site.compose)]),
+  find: (context) => [
+    ...oncePerMessage(saidOf(context, 'setting-without-effect')),
+    ...(context.compose === null ? [] : [...idleVariables(context.compose), ...unreadFiles(context.compose)]),
   ],
 };

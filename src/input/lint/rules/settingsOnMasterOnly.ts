@@ -6,7 +6,7 @@ import { lineOf, nameOf } from '../site.ts';
 
 interface Setting {
   readonly directive: string;
-  /** Whether a restart of the next master shows it. */
+  /** Set if the missing setting loses data when the promoted replica restarts. */
   readonly isAboutRestarts?: true;
   readonly isMissing: (master: RedisConfig, replica: RedisConfig) => boolean;
 }
@@ -47,11 +47,11 @@ export const settingsOnMasterOnly: PlayedRule = {
     groups.flatMap((group) =>
       SETTINGS.flatMap(({ directive, isMissing, isAboutRestarts }) => {
         const { master, replicas } = group;
-        const bare = replicas.filter(({ node }) => isMissing(master.node.config, node.config));
-        if (bare.length === 0) return [];
-        const message = `Only ${nameOf(master)} has ${directive}: after a failover it is gone, as ${list(bare.map(nameOf))} ${bare.length === 1 ? 'lacks' : 'lack'} it.`;
+        const lacking = replicas.filter(({ node }) => isMissing(master.node.config, node.config));
+        if (lacking.length === 0) return [];
+        const message = `Only ${nameOf(master)} has ${directive}: after a failover it is gone, as ${list(lacking.map(nameOf))} ${lacking.length === 1 ? 'lacks' : 'lack'} it.`;
         const fault: Fault | null = isAboutRestarts
-          ? { outage: 'new-master-forgets', group, heirs: bare.map(nameOf) }
+          ? { outage: 'new-master-forgets', group, nextMasterCandidates: lacking.map(nameOf) }
           : null;
         return [{ at: lineOf(master, directive), message, fault }];
       }),

@@ -8,9 +8,9 @@ export const singleReplica: PlayedRule = {
   costs: 'After a failover there is no second copy until the old master is back.',
   mend: 'Two replicas.',
   source: 'R-MINREP-8',
-  find: (site) =>
-    site.groups
-      .filter(({ replicas }) => replicas.length === 1 && isWhole(site, 'redis'))
+  find: (context) =>
+    context.groups
+      .filter(({ replicas }) => replicas.length === 1 && isWhole(context, 'redis'))
       .map((group) => {
         const {
           master,
@@ -19,7 +19,7 @@ export const singleReplica: PlayedRule = {
         return {
           at: replica!.node.at,
           message: `${nameOf(replica!)} is the only replica: after a failover there is no second copy until ${nameOf(master)} is back.`,
-          fault: { outage: 'new-master-dies', group, heirs: [nameOf(replica!)] },
+          fault: { outage: 'new-master-dies', group, nextMasterCandidates: [nameOf(replica!)] },
         };
       }),
 };

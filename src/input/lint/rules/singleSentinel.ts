@@ -10,23 +10,24 @@ export const singleSentinel: PlayedRule = {
     'While it is down nobody watches, and with quorum 1 it replaces a healthy master that it alone cannot reach.',
   mend: 'Three Sentinels on three machines, and quorum 2.',
   source: 'Redis documentation, "Fundamental things to know about Sentinel before deploying"',
-  find: (site) => {
-    const failed = failedOf(site, 'sentinel');
+  find: (context) => {
+    const failed = failedOf(context, 'sentinel');
     const [only] = failed;
     if (only !== undefined) {
-      // Where it has been said that none runs, one that would is no news.
-      const isMissing = saidOf(site, 'no-sentinel').length > 0;
-      const isAlone = !isMissing && site.watches.length === 0 && failed.length === 1 && only.count === 1;
+      // If `no-sentinel` is already reported, do not add that the failed Sentinel would be the only one.
+      const isMissing = saidOf(context, 'no-sentinel').length > 0;
+      const isAlone =
+        !isMissing && context.monitorSets.length === 0 && failed.length === 1 && only.count === 1;
       const message = `${only.name} is the only Sentinel: while it is down, nobody replaces the master.`;
       return isAlone ? [{ at: only.at, message, fault: null }] : [];
     }
-    return site.watches
-      .filter(({ watchers }) => watchers.length === 1)
-      .map(({ name, watchers: [watcher] }) => {
-        const group = groupOf(site, watcher);
-        const only = nameOf(watcher.sentinel);
+    return context.monitorSets
+      .filter(({ monitors }) => monitors.length === 1)
+      .map(({ name, monitors: [monitor] }) => {
+        const group = groupOf(context, monitor);
+        const only = nameOf(monitor.sentinel);
         return {
-          at: watcher.at,
+          at: monitor.at,
           message: `Only ${only} watches ${name}: while it is down, nobody replaces the master.`,
           fault: {
             outage: 'no-failover',

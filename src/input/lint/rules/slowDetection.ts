@@ -4,7 +4,7 @@ import { lineAt, saidOf } from '../reading.ts';
 import type { PlayedRule } from '../rule.ts';
 import { groupOf, settingOf } from '../site.ts';
 
-const LONG_MS = 20_000;
+const SLOW_THRESHOLD_MS = 20_000;
 
 export const slowDetection: PlayedRule = {
   id: 'slow-detection',
@@ -13,22 +13,22 @@ export const slowDetection: PlayedRule = {
   costs: 'Nobody can write for that time, and a second or two more.',
   mend: 'sentinel down-after-milliseconds <master> 5000',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
-  find: (site) => {
-    // A line that is refused may have had another value.
-    if (saidOf(site, 'bad-directive').some(({ at }) => /down-after/.test(lineAt(at)))) return [];
-    return site.watches.flatMap(({ name, watchers }) => {
-      // As many as the quorum have to see it.
-      const byPatience = [...watchers].sort((a, b) => a.master.downAfterMs - b.master.downAfterMs);
-      const { downAfterMs } = byPatience[Math.min(byPatience.length, watchers[0].master.quorum) - 1]!.master;
-      if (downAfterMs < LONG_MS) return [];
-      const found = watchers.find(({ master }) => master.downAfterMs === downAfterMs)!;
+  find: (context) => {
+    // A rejected down-after-milliseconds line may have been meant to set another value.
+    if (saidOf(context, 'bad-directive').some(({ at }) => /down-after/.test(lineAt(at)))) return [];
+    return context.monitorSets.flatMap(({ name, monitors }) => {
+      // A quorum of Sentinels must mark the master as down, so the quorum-th shortest timeout decides.
+      const byTimeout = [...monitors].sort((a, b) => a.master.downAfterMs - b.master.downAfterMs);
+      const { downAfterMs } = byTimeout[Math.min(byTimeout.length, monitors[0].master.quorum) - 1]!.master;
+      if (downAfterMs < SLOW_THRESHOLD_MS) return [];
+      const offender = monitors.find(({ master }) => master.downAfterMs === downAfterMs)!;
       return [
         {
-          at: settingOf(found, 'down-after-milliseconds'),
+          at: settingOf(offender, 'down-after-milliseconds'),
           message: `The Sentinels wait ${setting(downAfterMs)} before they take ${name} for dead, and nobody can write for that long at least.`,
-          mend: `sentinel down-after-milliseconds ${name} 5000`,
-          edits: watchers.flatMap((watcher) => setFor(watcher, 'down-after-milliseconds', 5000)),
-          fault: { outage: 'death', group: groupOf(site, found) },
+          fix: `sentinel down-after-milliseconds ${name} 5000`,
+          edits: monitors.flatMap((monitor) => setFor(monitor, 'down-after-milliseconds', 5000)),
+          fault: { outage: 'death', group: groupOf(context, offender) },
         },
       ];
     });

@@ -12,20 +12,22 @@ function speaksTls({ places }: RedisDraft | SentinelDraft): boolean {
   return isSet(places.get('tls-replication'), 'yes');
 }
 
-/** Whether a port of a server is encrypted. */
+/** Whether a server's port uses TLS. */
 function isEncrypted({ node: { config }, places }: RedisDraft, port: number): boolean {
   if (!places.has('tls-port')) return false;
   return isSet(places.get('port'), '0') || port === Number(config.unmodelled['tls-port']);
 }
 
-/** Those who speak another language than the port of the master that they call. */
-function misunderstoodBy({ master, replicas, watchers }: Group) {
+/** Returns the Sentinels and replicas whose TLS setting does not match the master port they connect to. */
+function findTlsMismatches({ master, replicas, monitors }: Group) {
   const isWrong = (caller: RedisDraft | SentinelDraft, port: number) =>
     speaksTls(caller) !== isEncrypted(master, port);
-  const deaf = watchers.filter((each) => isWrong(each.sentinel, each.master.port));
+  const mismatchedSentinels = monitors.filter((each) => isWrong(each.sentinel, each.master.port));
   return {
-    deaf: deaf.map(({ sentinel }) => sentinel),
-    cutOff: replicas.filter((replica) => isWrong(replica, replica.node.config.replicaof?.port ?? 0)),
+    mismatchedSentinels: mismatchedSentinels.map(({ sentinel }) => sentinel),
+    mismatchedReplicas: replicas.filter((replica) =>
+      isWrong(replica, replica.node.config.replicaof?.port ?? 0),
+    ),
   };
 }
 
@@ -38,29 +40,32 @@ export const tlsOneSided: PlayedRule = {
   source: 'instanceLinkNegotiateTLS',
   find: ({ groups }) =>
     groups.flatMap((group) => {
-      const { master, replicas, watchers } = group;
-      const { deaf, cutOff } = misunderstoodBy(group);
-      const all = [...cutOff, ...deaf];
+      const { master, replicas, monitors } = group;
+      const { mismatchedSentinels, mismatchedReplicas } = findTlsMismatches(group);
+      const all = [...mismatchedReplicas, ...mismatchedSentinels];
       if (all.length === 0) return [];
-      const [speaking, plain] = [all.filter(speaksTls), all.filter((each) => !speaksTls(each))];
-      const areAllDeaf = deaf.length > 0 && deaf.length === watchers.length;
-      const isDecisive = areAllDeaf || (cutOff.length > 0 && cutOff.length === replicas.length);
-      const then = areAllDeaf
+      const [withTls, withoutTls] = [all.filter(speaksTls), all.filter((each) => !speaksTls(each))];
+      const affectsAllSentinels =
+        mismatchedSentinels.length > 0 && mismatchedSentinels.length === monitors.length;
+      const preventsFailover =
+        affectsAllSentinels ||
+        (mismatchedReplicas.length > 0 && mismatchedReplicas.length === replicas.length);
+      const effect = affectsAllSentinels
         ? 'its Sentinels take it for dead, and nobody takes over'
-        : deaf.length > 0
-          ? `${list(deaf.map(nameOf))} ${deaf.length === 1 ? 'takes' : 'take'} it for dead`
+        : mismatchedSentinels.length > 0
+          ? `${list(mismatchedSentinels.map(nameOf))} ${mismatchedSentinels.length === 1 ? 'takes' : 'take'} it for dead`
           : 'no data reaches them';
       const does = (names: readonly unknown[]) => (names.length === 1 ? 'does' : 'do');
-      const who =
-        plain.length > 0
-          ? `${nameOf(master)} answers with TLS only, and ${list(plain.map(nameOf))} ${does(plain)} not speak it`
-          : `${list(speaking.map(nameOf))} ${speaking.length === 1 ? 'speaks' : 'speak'} TLS only, and ${nameOf(master)} does not`;
+      const cause =
+        withoutTls.length > 0
+          ? `${nameOf(master)} answers with TLS only, and ${list(withoutTls.map(nameOf))} ${does(withoutTls)} not speak it`
+          : `${list(withTls.map(nameOf))} ${withTls.length === 1 ? 'speaks' : 'speak'} TLS only, and ${nameOf(master)} does not`;
       return [
         {
           at: lineOf(master, 'tls-port'),
-          severity: isDecisive ? 'error' : 'warning',
-          message: `${who}: ${then}.`,
-          fault: { outage: 'no-failover', group, useless: all.map(nameOf) },
+          severity: preventsFailover ? 'error' : 'warning',
+          message: `${cause}: ${effect}.`,
+          fault: { outage: 'no-failover', group, unusableNodes: all.map(nameOf) },
         },
       ];
     }),

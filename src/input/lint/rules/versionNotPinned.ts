@@ -10,11 +10,11 @@ export const versionNotPinned: UnplayedRule = {
   source: 'latest and alpine name the newest image',
   unplayed: 'outside-of-redis',
   find: ({ compose }) => {
-    const loose = [...(compose?.origins.values() ?? [])].filter(
+    const unpinned = [...(compose?.origins.values() ?? [])].filter(
       ({ image }) =>
         image.server !== null && image.server.version.length === 0 && !image.name.includes('@sha256:'),
     );
-    const [first] = loose;
+    const [first] = unpinned;
     if (first === undefined) return [];
     const { service } = first.place;
     const at = child(service.yaml, 'image')?.at ?? service.at;

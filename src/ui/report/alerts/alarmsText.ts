@@ -1,10 +1,13 @@
-/** What each alert is good for, in a few lines: for which faults it fires, which never do, and which cry wolf. */
+/**
+ * Formats the per-alert summary of `alerts`: the faults each alert fires for, alerts that resolve early or
+ * never fire, and false alarms.
+ */
 
 import type { FalseAlarms, Verdicts } from '../../../analysis/alerts/verdicts.ts';
 import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { LABEL, namesLine } from './scenarioText.ts';
 
-function usesIn({ useful, faults }: Verdicts): string[] {
+function describeCoverage({ useful, faults }: Verdicts): string[] {
   const kinds = new Set([...useful.values()].flat()).size;
   return [...useful]
     .filter(([, names]) => names.length > 0)
@@ -14,9 +17,9 @@ function usesIn({ useful, faults }: Verdicts): string[] {
     });
 }
 
-function falseLines({ always, late, during }: FalseAlarms): string[] {
+function falseAlarmLines({ always, late, during }: FalseAlarms): string[] {
   const hours = [...new Set(late.map(({ afterHours }) => afterHours))];
-  const found: (readonly [string, readonly string[]])[] = [
+  const categories: (readonly [string, readonly string[]])[] = [
     ['all the time', always],
     ...hours.map((hour): [string, string[]] => [
       `after ${hour} h without a write`,
@@ -24,7 +27,7 @@ function falseLines({ always, late, during }: FalseAlarms): string[] {
     ]),
     ...Object.entries(during).map(([text, alerts]) => [`in ${text}`, alerts] as const),
   ];
-  const lines = found
+  const lines = categories
     .filter(([, alerts]) => alerts.length > 0)
     .flatMap(([when, alerts]) => wrap(`${when}: ${alerts.join(', ')}`, PAGE_WIDTH - LABEL));
   return lines.length === 0 ? [] : ['', ...labelled('false alarms', lines, LABEL)];
@@ -33,12 +36,12 @@ function falseLines({ always, late, during }: FalseAlarms): string[] {
 export function alarmLines(verdicts: Verdicts): string[] {
   const { falseAlarms, fleeting, never } = verdicts;
   return [
-    ...namesLine('fires for', usesIn(verdicts)),
+    ...namesLine('fires for', describeCoverage(verdicts)),
     ...namesLine(
       'goes out',
       fleeting.length === 0 ? [] : [`${fleeting.join(', ')}, before anybody has mended anything`],
     ),
     ...namesLine('never fires', never),
-    ...falseLines(falseAlarms),
+    ...falseAlarmLines(falseAlarms),
   ];
 }

@@ -1,4 +1,4 @@
-/** The answer for a deployment, on one screen: the faults of which nobody is told come first. */
+/** Formats the `alerts` report for a deployment as one screen. Faults that may raise no alert come first. */
 
 import type { Installation } from '../../../analysis/alerts/installation.ts';
 import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
@@ -10,16 +10,17 @@ import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
 import { alarmLines } from './alarmsText.ts';
 import { paceLine, unjudgedLine } from './scenarioText.ts';
 
-function headline(silent: number, faults: number): string {
-  if (silent === 0) return `Each of the ${inWords(faults)} faults raises an alert.`;
-  if (silent === faults) return 'None of the faults is sure to raise an alert.';
-  return `${inWords(silent)} of ${inWords(faults)} faults may go unalerted.`.replace(/^./, (letter) =>
-    letter.toUpperCase(),
+function headline(unalertedCount: number, faultCount: number): string {
+  if (unalertedCount === 0) return `Each of the ${inWords(faultCount)} faults raises an alert.`;
+  if (unalertedCount === faultCount) return 'None of the faults is sure to raise an alert.';
+  return `${inWords(unalertedCount)} of ${inWords(faultCount)} faults may go unalerted.`.replace(
+    /^./,
+    (letter) => letter.toUpperCase(),
   );
 }
 
-/** How long the application waits meanwhile. */
-function waitWord({ waitMs, isOpen }: FaultVerdict): string {
+/** Formats the application's write downtime during a fault. */
+function downtimeText({ waitMs, isOpen }: FaultVerdict): string {
   if (waitMs === null) return '';
   if (isOpen) return 'all the time';
   return waitMs === 0 ? '–' : `${Math.max(1, Math.round(waitMs / 1000))} s`;
@@ -27,7 +28,7 @@ function waitWord({ waitMs, isOpen }: FaultVerdict): string {
 
 function rowOf(verdict: FaultVerdict, verdicts: Verdicts): readonly string[] {
   const { fault, told, first, firstS } = verdict;
-  const start = [fault.name, fault.text, waitWord(verdict)];
+  const start = [fault.name, fault.text, downtimeText(verdict)];
   if (first === null || firstS === null) return [...start, 'never', 'none'];
   const when = isAlerted(verdict, verdicts)
     ? `${firstS[1]} s, ${firstS[2]} s`
@@ -35,34 +36,29 @@ function rowOf(verdict: FaultVerdict, verdicts: Verdicts): readonly string[] {
   return [...start, when, first];
 }
 
-const HEAD = ['fault', 'what happens', 'no writes for', 'told after', 'first alert'];
+const HEADER = ['fault', 'what happens', 'no writes for', 'told after', 'first alert'];
 
-/** The last column gives way. */
+/** Aligns the table and truncates the last column to the page width. */
 function tableLines(rows: readonly (readonly string[])[]): string[] {
-  return alignColumns([HEAD, ...rows], 2).map((line) =>
+  return alignColumns([HEADER, ...rows], 2).map((line) =>
     line.length <= PAGE_WIDTH ? line : `${line.slice(0, PAGE_WIDTH - 1)}…`,
   );
 }
 
-export function faultsText(
-  verdicts: Verdicts,
-  book: RuleBook,
-  installation: Installation,
-  paint: Paint,
-): string {
+export function faultsText(verdicts: Verdicts, ruleSet: RuleBook, setup: Installation, paint: Paint): string {
   const { faults, runs } = verdicts;
-  const silent = faults.filter((each) => !isAlerted(each, verdicts));
-  const order = [...silent, ...faults.filter((each) => isAlerted(each, verdicts))];
+  const unalerted = faults.filter((each) => !isAlerted(each, verdicts));
+  const order = [...unalerted, ...faults.filter((each) => isAlerted(each, verdicts))];
   const [head, ...lines] = tableLines(order.map((each) => rowOf(each, verdicts)));
   return [
-    paint.bold(headline(silent.length, faults.length)),
+    paint.bold(headline(unalerted.length, faults.length)),
     '',
     paint.dim(head!),
-    ...lines.map((line, place) => (place < silent.length ? paint.red(line) : line)),
+    ...lines.map((line, index) => (index < unalerted.length ? paint.red(line) : line)),
     ...alarmLines(verdicts),
-    ...unjudgedLine(book),
+    ...unjudgedLine(ruleSet),
     '',
     `told after: the median of ${count(runs, 'run')}, and the worst; each fault lasts until the end of its run`,
-    paceLine(installation),
+    paceLine(setup),
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-/** The answer for a scenario: which alerts fire in it, when, and which do not. */
+/** Formats the `alerts` report for a scenario: which alerts fire and when, and which stay silent. */
 
 import type { Installation } from '../../../analysis/alerts/installation.ts';
 import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
@@ -8,18 +8,18 @@ import { list, setting } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
-/** Of the column in which the names of lines stand. */
+/** Width of the label column. */
 export const LABEL = 14;
 
-const spread = ([least, median, greatest]: Spread): string =>
-  least === greatest ? `${median} s` : `${median} s (${least} to ${greatest})`;
+const rangeText = ([min, median, max]: Spread): string =>
+  min === max ? `${median} s` : `${median} s (${min} to ${max})`;
 
 export function alertNames({ groups }: RuleBook): string[] {
   const rules = groups.flatMap((group) => group.rules);
   return [...new Set(rules.filter(({ kind }) => kind === 'alert').map(({ name }) => name))];
 }
 
-/** Names in a column of their own; nothing where there are none. */
+/** Formats a labelled, wrapped list of names. Returns no lines for an empty list. */
 export function namesLine(label: string, names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return ['', ...labelled(label, wrap(names.join(', '), PAGE_WIDTH - LABEL), LABEL)];
@@ -34,20 +34,20 @@ export function unjudgedLine({ unjudged }: RuleBook): string[] {
   );
 }
 
-/** How Prometheus looks at the cluster. */
+/** Describes Prometheus' scrape and evaluation intervals. */
 export function paceLine({ targets, evaluateEveryMs, path }: Installation): string {
-  const paces = [...new Set(targets.map(({ everyMs }) => everyMs))].sort((one, other) => one - other);
-  const said = path === null ? '' : ` (${path})`;
-  const asks = list(paces.map(setting));
-  const evaluates = setting(evaluateEveryMs);
-  if (asks === evaluates) return `Prometheus asks and evaluates every ${asks}${said}`;
-  return `Prometheus asks every ${asks}, and evaluates every ${evaluates}${said}`;
+  const intervalsMs = [...new Set(targets.map(({ everyMs }) => everyMs))].sort((one, other) => one - other);
+  const source = path === null ? '' : ` (${path})`;
+  const scrapeText = list(intervalsMs.map(setting));
+  const evaluationText = setting(evaluateEveryMs);
+  if (scrapeText === evaluationText) return `Prometheus asks and evaluates every ${scrapeText}${source}`;
+  return `Prometheus asks every ${scrapeText}, and evaluates every ${evaluationText}${source}`;
 }
 
 export function scenarioText(
   alerts: readonly AlertTimes[],
-  book: RuleBook,
-  installation: Installation,
+  ruleSet: RuleBook,
+  setup: Installation,
   runs: number,
   paint: Paint,
 ): string {
@@ -55,15 +55,15 @@ export function scenarioText(
     alert,
     node,
     `${Math.round(share * runs)} of ${runs}`,
-    spread(firstS),
-    spread(lastS),
+    rangeText(firstS),
+    rangeText(lastS),
   ]);
   const table = [['alert', 'for', 'runs', 'fires from', 'until'], ...rows];
   const lines = alignColumns(table, 2);
   const fired = new Set(alerts.map(({ alert }) => alert));
-  const silent = alertNames(book).filter((name) => !fired.has(name));
-  const found = rows.length === 0 ? ['No alert fires.'] : [paint.bold(lines[0]!), ...lines.slice(1)];
+  const silent = alertNames(ruleSet).filter((name) => !fired.has(name));
+  const body = rows.length === 0 ? ['No alert fires.'] : [paint.bold(lines[0]!), ...lines.slice(1)];
   const note = rows.length === 0 ? [] : ['', 'seconds after time zero: the median run, and all of them'];
-  const pace = ['', paceLine(installation)];
-  return [...found, ...note, ...namesLine('silent', silent), ...unjudgedLine(book), ...pace].join('\n');
+  const footer = ['', paceLine(setup)];
+  return [...body, ...note, ...namesLine('silent', silent), ...unjudgedLine(ruleSet), ...footer].join('\n');
 }

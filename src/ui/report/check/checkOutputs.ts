@@ -1,4 +1,4 @@
-/** The findings of `sentinelsim check` for programs: JSON, SARIF, annotations of GitHub, JUnit. */
+/** Machine-readable output formats of `sentinelsim check`: JSON, SARIF, GitHub annotations and JUnit. */
 
 import { relative } from 'node:path';
 import { RULES } from '../../../analysis/check/catalogue.ts';
@@ -8,20 +8,20 @@ import { annotation } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
 
-/** With what a run showed of it. */
+/** Returns a finding's message, followed by its simulated cost if there is one. */
 function messageOf({ message, played }: Finding): string {
   return played === undefined ? message : `${message} In a run with seed ${played.seed}, ${played.text}.`;
 }
 
-/** What is not there is left out of JSON. */
-function figuresOf({ seed, text, withoutWritesMs, lostWrites }: Played): Omit<Played, 'scenario'> {
+/** Returns the cost without its scenario. JSON.stringify omits the undefined fields. */
+function costJson({ seed, text, withoutWritesMs, lostWrites }: Played): Omit<Played, 'scenario'> {
   return { seed, text, withoutWritesMs: withoutWritesMs!, lostWrites: lostWrites! };
 }
 
-/** Files as seen from the deployment's folder. */
+/** Formats findings as JSON, with file paths relative to the deployment's folder. */
 export function checkJson(target: string, folder: string, findings: readonly Finding[]): string {
-  // A value may come from the command line: `--set`.
-  const seen = (file: string) => (file.startsWith('--') ? file : relative(folder, file) || file);
+  // The "file" may be a command-line option such as `--set`.
+  const displayPath = (file: string) => (file.startsWith('--') ? file : relative(folder, file) || file);
   return JSON.stringify({
     schema: 'sentinelsim/check/1',
     target,
@@ -30,12 +30,12 @@ export function checkJson(target: string, folder: string, findings: readonly Fin
       return {
         rule: rule.id,
         severity,
-        file: seen(at.file),
+        file: displayPath(at.file),
         line: at.line,
         column: at.column,
         message: messageOf(finding),
         mend,
-        ...(played === undefined ? {} : { played: figuresOf(played) }),
+        ...(played === undefined ? {} : { played: costJson(played) }),
       };
     }),
   });
@@ -82,7 +82,7 @@ export function checkSarif(findings: readonly Finding[]): string {
 
 const LEVELS = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
-/** A line of a GitHub workflow for each finding. */
+/** Formats each finding as a GitHub Actions workflow command. */
 export function checkAnnotations(findings: readonly Finding[]): string[] {
   return findings.map((finding) => {
     const { rule, severity, at, mend } = finding;
@@ -94,16 +94,16 @@ export function checkAnnotations(findings: readonly Finding[]): string[] {
   });
 }
 
-/** A test case a rule; those that are no more than notes do not fail. */
+/** Formats one JUnit test case per rule. Rules with only notes pass. */
 export function checkJunit(target: string, findings: readonly Finding[]): string {
   const cases = RULES.map(({ id }): JunitCase => {
-    const own = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
-    if (own.length === 0) return { name: id, status: 'passed' };
-    const places = own.map(
+    const failures = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
+    if (failures.length === 0) return { name: id, status: 'passed' };
+    const lines = failures.map(
       (finding) =>
         `${relative('', finding.at.file)}:${finding.at.line}:${finding.at.column}: ${messageOf(finding)}`,
     );
-    return { name: id, status: 'failed', message: own[0]!.message, details: places.join('\n') };
+    return { name: id, status: 'failed', message: failures[0]!.message, details: lines.join('\n') };
   });
   return junitXml('sentinelsim check', target, cases);
 }

@@ -1,4 +1,7 @@
-/** What `sentinelsim check` tells people: what hurts most first, each with its line and the mend; notes in one line. */
+/**
+ * The text output of `sentinelsim check`: findings by severity, each with its source line and fix. Notes are
+ * folded into one line.
+ */
 import { relative } from 'node:path';
 import type { ChangedFile } from '../../../analysis/check/fix.ts';
 import type { Finding, Found } from '../../../input/lint/find.ts';
@@ -11,20 +14,20 @@ import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.
 
 const LABEL_WIDTH = 9;
 const WIDTH = PAGE_WIDTH - LABEL_WIDTH;
-const MEND = 'to mend  ';
-const PLAYED = 'played   ';
+const FIX_LABEL = 'to mend  ';
+const COST_LABEL = 'played   ';
 
-/** As an editor or a terminal opens it from here. */
+/** Returns a path that an editor or terminal can open from the working directory. */
 function fileText(file: string): string {
-  const way = relative('', file);
-  return way === '' || way.startsWith('..') ? file : way;
+  const relativePath = relative('', file);
+  return relativePath === '' || relativePath.startsWith('..') ? file : relativePath;
 }
 
-function placeText({ file, line, column }: Position): string {
+function positionText({ file, line, column }: Position): string {
   return `${fileText(file)}:${line}:${column}`;
 }
 
-function shortened(text: string, width: number): string {
+function truncate(text: string, width: number): string {
   return text.length <= width ? text : `${text.slice(0, Math.max(0, width - 3))}...`;
 }
 
@@ -38,82 +41,86 @@ function findingText(
   isRepeated: boolean,
   paint: Paint,
 ): string[] {
-  const place = placeText(at);
-  const line = shortened(lineAt(at), WIDTH - place.length - 2);
-  const way = isRepeated ? [] : labelled(MEND, wrap(mend, WIDTH - MEND.length), MEND.length);
-  const shown =
-    played === undefined ? [] : labelled(PLAYED, wrap(played.text, WIDTH - PLAYED.length), PLAYED.length);
+  const position = positionText(at);
+  const line = truncate(lineAt(at), WIDTH - position.length - 2);
+  const fixLines = isRepeated
+    ? []
+    : labelled(FIX_LABEL, wrap(mend, WIDTH - FIX_LABEL.length), FIX_LABEL.length);
+  const costLines =
+    played === undefined
+      ? []
+      : labelled(COST_LABEL, wrap(played.text, WIDTH - COST_LABEL.length), COST_LABEL.length);
   const [first = '', ...rest] = wrap(`${message} [${rule.id}]`, WIDTH);
   return [
     paint[COLOURS[severity]](severity.padEnd(LABEL_WIDTH)) + paint.bold(first),
-    ...[...rest.map(paint.bold), `${place}  ${paint.dim(line)}`.trimEnd(), ...shown, ...way].map(
+    ...[...rest.map(paint.bold), `${position}  ${paint.dim(line)}`.trimEnd(), ...costLines, ...fixLines].map(
       (text) => ' '.repeat(LABEL_WIDTH) + text,
     ),
   ];
 }
 
-/** Each rule once, in one line. */
+/** Lists the ids of the rules that have notes, each once. */
 function notesText(notes: readonly Finding[]): string[] {
   const names = [...new Set(notes.map(({ rule }) => rule.id))];
   return labelled('notes', wrapPieces([...names, '--notes tells more'], WIDTH), LABEL_WIDTH);
 }
 
-function headText(name: string, { findings, allowed }: Found): string {
-  const number = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
+function summaryLine(name: string, { findings, allowed }: Found): string {
+  const countOf = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
   const counts = (['error', 'warning', 'note'] as const).flatMap((severity) =>
-    number(severity) === 0 ? [] : [count(number(severity), severity)],
+    countOf(severity) === 0 ? [] : [count(countOf(severity), severity)],
   );
-  const isWell = findings.every(({ severity }) => severity === 'note');
-  const found = list([...(isWell ? ['nothing that would hurt in an outage'] : []), ...counts]);
-  return `${name}   ${found}${allowed === 0 ? '' : `; ${allowed} allowed`}`;
+  const hasOnlyNotes = findings.every(({ severity }) => severity === 'note');
+  const summary = list([...(hasOnlyNotes ? ['nothing that would hurt in an outage'] : []), ...counts]);
+  return `${name}   ${summary}${allowed === 0 ? '' : `; ${allowed} allowed`}`;
 }
 
 export interface CheckContext {
   readonly name: string;
   readonly tellsNotes: boolean;
-  /** How many findings lines could be written for; 0: none. */
+  /** Number of findings that `--fix` can fix. */
   readonly fixable: number;
   readonly target: string;
 }
 
-export function checkText(found: Found, context: CheckContext, paint: Paint): string {
-  const { findings } = found;
-  const told = findings.filter(({ severity }) => context.tellsNotes || severity !== 'note');
-  const notes = findings.filter((finding) => !told.includes(finding));
-  const blocks = told.map((finding, place) =>
+export function checkText(result: Found, options: CheckContext, paint: Paint): string {
+  const { findings } = result;
+  const reported = findings.filter(({ severity }) => options.tellsNotes || severity !== 'note');
+  const notes = findings.filter((finding) => !reported.includes(finding));
+  const blocks = reported.map((finding, index) =>
     findingText(
       finding,
-      told.slice(0, place).some(({ rule, mend }) => rule === finding.rule && mend === finding.mend),
+      reported.slice(0, index).some(({ rule, mend }) => rule === finding.rule && mend === finding.mend),
       paint,
     ),
   );
-  const seed = told.flatMap(({ played }) => played ?? [])[0]?.seed;
-  const next = [
+  const seed = reported.flatMap(({ played }) => played ?? [])[0]?.seed;
+  const footer = [
     ...(notes.length === 0 ? [] : notesText(notes)),
     ...(seed === undefined
       ? []
       : labelled(
-          PLAYED,
+          COST_LABEL,
           [`with seed ${seed}, while an application writes ten times a second; --save <folder> keeps it`],
           LABEL_WIDTH,
         )),
-    ...(context.fixable === 0
+    ...(options.fixable === 0
       ? []
       : labelled(
           'next',
           [
-            `sentinelsim check ${context.target} --fix writes lines for ${count(context.fixable, 'of these', 'of these')}`,
+            `sentinelsim check ${options.target} --fix writes lines for ${count(options.fixable, 'of these', 'of these')}`,
           ],
           LABEL_WIDTH,
         )),
   ];
-  return [[headText(context.name, found)], ...blocks, next]
+  return [[summaryLine(options.name, result)], ...blocks, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
 }
 
-/** As `diff -u0` shows them. */
+/** Formats file changes like `diff -u0`. */
 export function differenceText(files: readonly ChangedFile[], paint: Paint): string {
   return files
     .flatMap(({ file, changes }) => [
