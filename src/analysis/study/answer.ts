@@ -1,14 +1,17 @@
 /**
- * The answer of a study, as plain JSON data: whatever is printed, drawn or posted is made of this alone. Times are milliseconds.
- * While a study is under way each answer so far has the same shape.
+ * The result of a study as plain JSON data. Every report (text, HTML, Markdown, CSV) is built from this data
+ * alone. Times are in ms. The interim results of a running study have the same shape.
  */
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 
-/** A figure with its 95 % interval. What never happened is 0 with an upper bound, never a bare zero. */
+/**
+ * A value with its 95 % confidence interval. An event that was never observed has the value 0 and an upper
+ * bound.
+ */
 export interface Estimate {
   readonly value: number;
   readonly low: number;
-  /** Null: no upper bound can be told from so few runs. */
+  /** Null if there are too few runs for an upper bound. */
   readonly high: number | null;
 }
 
@@ -16,165 +19,184 @@ export type YearFigures = Readonly<Record<YearFigure, Estimate>>;
 
 export interface YearFigureWords {
   readonly name: YearFigure;
-  /** The head of a column: `without writes`. */
+  /** Column heading, e.g. `without writes`. */
   readonly label: string;
-  /** `ms`, or `count`. */
   readonly unit: 'ms' | 'count';
-  /** One line for who has never heard of it. */
+  /** One-line explanation of the figure for new users. */
   readonly meaning: string;
 }
 
-/** One value that a variant sets. */
+/** One setting that a variant changes. */
 export interface StudySetting {
-  /** As it was asked for: `down-after-milliseconds`, `sentinels`, `ioredis.failoverDetector`. */
+  /** The name that the user gave, e.g. `down-after-milliseconds`, `sentinels`, `ioredis.failoverDetector`. */
   readonly name: string;
-  /** As it is written in a file: `5000`. */
+  /** The value in config file syntax, e.g. `5000`. */
   readonly value: string;
-  /** As a sentence has it: `5 s`. */
+  /** The value formatted for display, e.g. `5 s`. */
   readonly text: string;
 }
 
-/** What one kind of fault adds to a year of a variant. */
+/** The contribution of one fault to a variant's yearly figures. */
 export interface FaultShare {
-  /** The name of one of {@link Answer.faults}. */
+  /** The name of an entry of {@link Answer.faults}. */
   readonly fault: string;
   readonly runs: number;
   readonly year: YearFigures;
 }
 
-/** How long writes stop when the master crashes and does not come back soon. */
+/** Distribution of the write downtime after a permanent crash of the master. */
 export interface Outages {
-  /** So many crashes were played. */
+  /** Number of simulated crashes. */
   readonly runs: number;
-  /** Ascending, evenly spaced among all outages, the first and the last with them: at most 201. */
+  /** At most 201 evenly spaced quantiles in ascending order, including the minimum and the maximum. */
   readonly ms: readonly number[];
   readonly median: Estimate;
   readonly p99: Estimate;
 }
 
-/** `open`: the interval holds the limit, and the budget was spent. */
+/** `open`: undecided, because the runs so far leave the limit inside the confidence interval. */
 export type RequirementVerdict = 'met' | 'missed' | 'open';
 
 export interface JudgedRequirement {
-  /** The text of one of {@link Answer.requirements}. */
+  /** The text of an entry of {@link Answer.requirements}. */
   readonly text: string;
   readonly verdict: RequirementVerdict;
-  /** Null: nothing was measured that could tell. */
+  /** Null if no run measured the required figure. */
   readonly observed: Estimate | null;
 }
 
-/** The run that cost a variant most, ready to be played again. */
+/** The most costly run of a variant, with the data needed to replay it. */
 export interface WorstRun {
-  /** The scenario file; null where none was written. */
+  /** Path of the scenario file. Null if no file was written. */
   readonly file: string | null;
   readonly seed: number;
-  /** Plays it; null without a file. */
+  /** The command that replays the run. Null if no file was written. */
   readonly command: string | null;
-  /** The name of the fault. */
+  /** The name of the injected fault. */
   readonly fault: string;
-  /** What happened, in a sentence: `redis-master hangs for 7.2 s`. */
+  /** Description of the fault, e.g. `redis-master hangs for 7.2 s`. */
   readonly happened: string;
-  /** What it cost, most first: `no writes for 17.3 s, 112 acknowledged writes lost`. */
+  /** Description of the impact, e.g. `no writes for 17.3 s, 112 acknowledged writes lost`. */
   readonly cost: string;
-  /** The same in figures. */
+  /** The impact of the run in numbers. */
   readonly figures: Readonly<Record<YearFigure, number>>;
 }
 
 export interface VariantAnswer {
-  /** Short and unique: `5 s`, `3 Sentinels, quorum 2`, `after`. */
+  /** Short unique name, e.g. `5 s`, `3 Sentinels, quorum 2`, `after`. */
   readonly name: string;
-  /** Empty for a deployment that is compared as it is. */
+  /** Empty for a deployment that is compared unchanged. */
   readonly settings: readonly StudySetting[];
-  /** What the deployment has now. */
+  /** True if the variant equals the deployment's current configuration. */
   readonly isCurrent: boolean;
   readonly isRecommended: boolean;
   readonly runs: number;
-  /** A year with all faults but those that no variant can help ({@link StudyFault.isApart}). */
+  /**
+   * Yearly figures over all faults, except those that affect all variants equally ({@link
+   * StudyFault.isApart}).
+   */
   readonly year: YearFigures;
-  /** What variants are ranked by: the time without writes, and the time that the lost ones were worth, in ms a year. */
+  /**
+   * The cost that variants are ranked by, in ms a year: write downtime plus lost writes converted to time.
+   */
   readonly price: Estimate;
-  /** This variant less {@link Answer.reference}, from the runs that both played with the same luck; null for that one itself. */
+  /**
+   * This variant minus {@link Answer.reference}, computed from paired runs with the same seeds. Null for the
+   * reference variant.
+   */
   readonly difference: YearFigures | null;
-  /** One for each fault, in the order of {@link Answer.faults}. */
+  /** One entry per fault, in the order of {@link Answer.faults}. */
   readonly shares: readonly FaultShare[];
-  /** Null where no crash was among the faults. */
+  /** Null if no master crash was simulated. */
   readonly crash: Outages | null;
-  /** In the order of {@link Answer.requirements}. */
+  /** One entry per requirement, in the order of {@link Answer.requirements}. */
   readonly requirements: readonly JudgedRequirement[];
   readonly worst: WorstRun | null;
-  /** Runs after which the cluster did not come back by itself, so that somebody had to mend it. */
+  /** Number of runs after which the cluster needed manual recovery. */
   readonly stuck: number;
-  /** So often a year all data is gone. */
+  /** Total data losses per year. */
   readonly emptied: Estimate;
 }
 
-/** A kind of fault, as it was played. */
+/** A fault of the study, with the rate and duration that were simulated. */
 export interface StudyFault {
   readonly name: string;
-  /** `a server dies and is started again`. */
+  /** Description, e.g. `a server dies and is started again`. */
   readonly about: string;
-  /** So often a year for each of `per`. */
+  /** Occurrences per year for each unit named by `per`. */
   readonly perYear: number;
-  /** `server`, `master`, `machine`, `pair of machines`, `cluster`. */
+  /** The unit of the rate: `server`, `master`, `machine`, `pair of machines` or `cluster`. */
   readonly per: string;
-  /** So often a year in the deployment as it is. */
+  /** Occurrences per year in the whole current deployment. */
   readonly inAll: number;
-  /** How long, in words: `median 3 min, 1 in 20 over 9.5 min`. */
+  /** Description of the duration, e.g. `median 3 min, 1 in 20 over 9.5 min`. */
   readonly length: string;
-  /** Where rate and length come from. */
+  /** The source of the rate and the duration. */
   readonly source: string;
-  /** `measured`, `derived` from something measured, `assumed`, or `yours`. */
+  /**
+   * How the numbers were obtained: `measured`, `derived` from a measurement, `assumed`, or `yours` (set by
+   * the user).
+   */
   readonly basis: 'measured' | 'derived' | 'assumed' | 'yours';
-  /** It costs every variant the same and is left out of the comparison. */
+  /** True if the fault affects all variants equally and is excluded from the comparison. */
   readonly isApart: boolean;
 }
 
 export interface StudyRequirement {
-  /** As written: `p99 downtime within 10s`. */
+  /** The requirement as the user wrote it, e.g. `p99 downtime within 10s`. */
   readonly text: string;
-  /** What it is about: `after a crash of the master`, or `in a year`. */
+  /** The scope of the requirement: `after the master dies` or `in a year`. */
   readonly about: string;
-  /** Milliseconds or a count, as `unit` says. */
+  /** The upper limit, in `unit`. */
   readonly limit: number;
   readonly unit: 'ms' | 'count';
-  /** What it limits: a figure, or the time until another server is master. */
+  /** The limited quantity: a yearly figure, or the failover time. */
   readonly limits: YearFigure | 'failover';
-  /** In a year, rather than after a crash of the master. */
+  /** True if the limit applies to a whole year, false if it applies to one master crash. */
   readonly isYearly: boolean;
 }
 
 export interface Answer {
   readonly schema: 'sentinelsim/study/1';
-  /** `sentinelsim 0.1.0`. */
+  /** Program name and version, e.g. `sentinelsim 0.1.0`. */
   readonly source: string;
-  /** `down-after-milliseconds: 1 s, 2 s, 5 s or 10 s?` */
+  /** Title of the study, e.g. `down-after-milliseconds: 1 s, 2 s, 5 s or 10 s?` */
   readonly question: string;
-  /** `redis-ha: 1 master, 2 replicas and 3 Sentinels`. */
+  /** Description of the deployment, e.g. `redis-ha: 1 master, 2 replicas and 3 Sentinels`. */
   readonly deployment: string;
-  /** The answer, most important first; the first sentence says what to set. */
+  /** The summary, most important sentence first. The first sentence gives the recommendation. */
   readonly sentences: readonly string[];
-  /** The name of the variant to take; null when none meets the requirements. */
+  /** Name of the recommended variant. Null if no variant meets the requirements. */
   readonly recommended: string | null;
-  /** The variant that differences are told against: the recommended one, or the first of several deployments. */
+  /** Name of the baseline for differences: the recommended variant, or the first of several deployments. */
   readonly reference: string;
-  /** The requirement that decides between the recommended variant and the next best; null when the figures of a year do. */
+  /**
+   * The requirement that rules out a cheaper variant than the recommended one. Null if the yearly cost alone
+   * decides.
+   */
   readonly decides: string | null;
-  /** The assumption that would turn the answer, as a sentence; null when none within ten times its rate does. */
+  /**
+   * Sensitivity: a sentence naming the fault rate that would change the recommendation. Null if no rate does
+   * within a factor of ten.
+   */
   readonly turns: string | null;
-  /** `firm`: more runs would not change it. `budget`: time or runs were spent first. `stopped`: by Ctrl-C. `underway`: so far. */
+  /**
+   * Why the study ended. `firm`: more runs would not change the result. `budget`: the time or run limit was
+   * reached. `stopped`: interrupted by Ctrl-C. `underway`: an interim result.
+   */
   readonly end: 'firm' | 'budget' | 'stopped' | 'underway';
   readonly requirements: readonly StudyRequirement[];
-  /** Those that are told; {@link YearFigures} have all. */
+  /** The figures that reports show, a subset of {@link YearFigures}. */
   readonly figures: readonly YearFigureWords[];
   readonly variants: readonly VariantAnswer[];
   readonly faults: readonly StudyFault[];
-  /** What writes, and how often: lost writes are counted at this pace. */
+  /** The writing client and its write rate. Lost writes are counted at this rate. */
   readonly application: { readonly name: string; readonly writesPerSecond: number };
-  /** What the answer rests on beside the faults, and what is not modelled; whole sentences. */
+  /** Assumptions other than the fault rates, and limits of the model, as full sentences. */
   readonly assumptions: readonly string[];
-  /** Of all variants together. */
+  /** Total number of runs over all variants. */
   readonly runs: number;
   readonly seed: number;
-  /** Gives the same answer again. */
+  /** The command that reproduces this result. */
   readonly command: string;
 }

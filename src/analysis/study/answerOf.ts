@@ -1,4 +1,4 @@
-/** From what was played to the answer. */
+/** Builds the {@link Answer} of a study from its statistics. */
 import { quantile } from '../../domain/metrics/quantile.ts';
 import { lengthText } from '../../experiment/faults/lengths.ts';
 import type { Fault } from '../../experiment/faults/yearlyRates.ts';
@@ -23,7 +23,7 @@ import { sentencesOf } from './sentences.ts';
 import { type Runner, runsOf, type Standings } from './standings.ts';
 import { yearlyRate } from './trials.ts';
 
-/** Four of them fit a page: the last takes the place of the one before it where replicas are read from. */
+/** Only four figures fit on a page: `withoutReplicas` replaces `twoMasters` if clients read from replicas. */
 export const FIGURE_WORDS: readonly YearFigureWords[] = [
   {
     name: 'withoutWrites',
@@ -57,10 +57,10 @@ export const FIGURE_WORDS: readonly YearFigureWords[] = [
   },
 ];
 
-/** So many points draw a distribution. */
-const POINTS = 200;
+/** Number of quantile steps used to plot a distribution. */
+const QUANTILE_STEPS = 200;
 
-const PER: Readonly<Record<Fault['per'], string>> = {
+const SCOPE_LABELS: Readonly<Record<Fault['per'], string>> = {
   server: 'server',
   master: 'master',
   machine: 'machine',
@@ -68,53 +68,67 @@ const PER: Readonly<Record<Fault['per'], string>> = {
   cluster: 'cluster',
 };
 
-type Told = (figure: YearFigure) => Estimate;
+type Estimator = (figure: YearFigure) => Estimate;
 
-function figures(told: Told): YearFigures {
-  return Object.fromEntries(YEAR_FIGURES.map((figure) => [figure, told(figure)])) as YearFigures;
+function estimateFigures(estimate: Estimator): YearFigures {
+  return Object.fromEntries(YEAR_FIGURES.map((figure) => [figure, estimate(figure)])) as YearFigures;
 }
 
-function outagesOf(standings: Standings, runner: Runner): Outages | null {
-  const downtimes = standings.deaths(runner)?.downtimes ?? [];
+function outagesOf(stats: Standings, candidate: Runner): Outages | null {
+  const downtimes = stats.deaths(candidate)?.downtimes ?? [];
   const [median, p99] = [quantileEstimate(downtimes, 50), quantileEstimate(downtimes, 99)];
   if (median === null || p99 === null) return null;
   const ascending = [...downtimes].sort((a, b) => a - b);
-  const shares = Array.from({ length: POINTS + 1 }, (_, place) => (100 * place) / POINTS);
+  const percents = Array.from({ length: QUANTILE_STEPS + 1 }, (_, index) => (100 * index) / QUANTILE_STEPS);
   const ms =
-    ascending.length <= POINTS + 1 ? ascending : shares.map((percent) => quantile(ascending, percent)!);
+    ascending.length <= QUANTILE_STEPS + 1
+      ? ascending
+      : percents.map((percent) => quantile(ascending, percent)!);
   return { runs: ascending.length, ms, median, p99 };
 }
 
-function sharesOf(standings: Standings, runner: Runner): FaultShare[] {
-  return standings.study.faults.map(({ name }) => ({
+function sharesOf(stats: Standings, candidate: Runner): FaultShare[] {
+  return stats.study.faults.map(({ name }) => ({
     fault: name,
-    runs: standings.trials.reduce(
-      (sum, trial, place) => sum + (trial.name === name ? (runner.samples[place]?.runs ?? 0) : 0),
+    runs: stats.trials.reduce(
+      (sum, faultCase, index) => sum + (faultCase.name === name ? (candidate.samples[index]?.runs ?? 0) : 0),
       0,
     ),
-    year: figures((figure) => standings.yearly(runner, figure, (trial) => trial.name === name)),
+    year: estimateFigures((figure) =>
+      stats.yearly(candidate, figure, (faultCase) => faultCase.name === name),
+    ),
   }));
 }
 
-function faultOf(standings: Standings, fault: Fault): StudyFault {
+function describeFault(stats: Standings, fault: Fault): StudyFault {
   const { name, about, per, perYear, length, source, basis, isApart = false } = fault;
-  const current = standings.runners.find(({ variant }) => variant.isCurrent) ?? standings.runners[0]!;
-  const inAll = standings.trials.reduce(
-    (sum, trial) => sum + (trial.name === name ? yearlyRate(trial, [fault], current.variant) : 0),
+  const current = stats.runners.find(({ variant }) => variant.isCurrent) ?? stats.runners[0]!;
+  const inAll = stats.trials.reduce(
+    (sum, faultCase) => sum + (faultCase.name === name ? yearlyRate(faultCase, [fault], current.variant) : 0),
     0,
   );
-  return { name, about, perYear, per: PER[per], inAll, length: lengthText(length), source, basis, isApart };
+  return {
+    name,
+    about,
+    perYear,
+    per: SCOPE_LABELS[per],
+    inAll,
+    length: lengthText(length),
+    source,
+    basis,
+    isApart,
+  };
 }
 
 export interface Ending {
   readonly end: Answer['end'];
-  /** The worst run of a variant, once it is known how to play it again. */
-  worstOf(runner: Runner): WorstRun | null;
+  /** Returns the worst run of a variant. Null if there is none, or the study is still running. */
+  worstOf(candidate: Runner): WorstRun | null;
 }
 
-export function answerOf(standings: Standings, { end, worstOf }: Ending): Answer {
-  const { study, runners } = standings;
-  const { leader } = standings;
+export function answerOf(stats: Standings, { end, worstOf }: Ending): Answer {
+  const { study, runners } = stats;
+  const { leader } = stats;
   const reference =
     (study.isComparison ? runners[0] : leader) ??
     runners.find(({ variant }) => variant.isCurrent) ??
@@ -129,26 +143,28 @@ export function answerOf(standings: Standings, { end, worstOf }: Ending): Answer
       isYearly,
     }),
   );
-  const variants = runners.map((runner): VariantAnswer => {
-    const { name, settings, isCurrent } = runner.variant;
+  const variants = runners.map((candidate): VariantAnswer => {
+    const { name, settings, isCurrent } = candidate.variant;
     return {
       name,
       settings,
       isCurrent,
-      isRecommended: runner === leader,
-      runs: runsOf(runner),
-      year: figures((figure) => standings.yearly(runner, figure)),
-      price: standings.yearly(runner, 'price'),
+      isRecommended: candidate === leader,
+      runs: runsOf(candidate),
+      year: estimateFigures((figure) => stats.yearly(candidate, figure)),
+      price: stats.yearly(candidate, 'price'),
       difference:
-        runner === reference ? null : figures((figure) => standings.difference(runner, reference, figure)),
-      shares: sharesOf(standings, runner),
-      crash: outagesOf(standings, runner),
-      requirements: standings
-        .judgements(runner)
-        .map((judgement, place) => ({ text: requirements[place]!.text, ...judgement })),
-      worst: worstOf(runner),
-      emptied: standings.yearly(runner, 'emptied'),
-      stuck: runner.samples.reduce((sum, sample) => sum + (sample?.stuck ?? 0), 0),
+        candidate === reference
+          ? null
+          : estimateFigures((figure) => stats.difference(candidate, reference, figure)),
+      shares: sharesOf(stats, candidate),
+      crash: outagesOf(stats, candidate),
+      requirements: stats
+        .judgements(candidate)
+        .map((result, index) => ({ text: requirements[index]!.text, ...result })),
+      worst: worstOf(candidate),
+      emptied: stats.yearly(candidate, 'emptied'),
+      stuck: candidate.samples.reduce((sum, sample) => sum + (sample?.stuck ?? 0), 0),
     };
   });
   return {
@@ -156,17 +172,17 @@ export function answerOf(standings: Standings, { end, worstOf }: Ending): Answer
     source: `sentinelsim ${VERSION}`,
     question: study.question,
     deployment: study.deployment,
-    ...sentencesOf(standings, leader, end),
+    ...sentencesOf(stats, leader, end),
     recommended: leader?.variant.name ?? null,
     reference: reference.variant.name,
     end,
     requirements,
     figures: FIGURE_WORDS.filter(({ name }) => name !== (study.isRead ? 'twoMasters' : 'withoutReplicas')),
     variants,
-    faults: study.faults.map((fault) => faultOf(standings, fault)),
+    faults: study.faults.map((fault) => describeFault(stats, fault)),
     application: study.application,
     assumptions: study.assumptions,
-    runs: standings.runs,
+    runs: stats.runs,
     seed: study.seed,
     command: study.command,
   };

@@ -1,14 +1,17 @@
-/** Plays jobs on all cores of this machine. */
+/** A job executor that uses all cores of this machine. */
 import { Workers } from '../../experiment/pool/workers.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 import { runJob } from './work.ts';
 
-/** What a process does under the name `study` (`src/ui/cli/worker.ts`). */
+/** Creates the task handler of a `study` worker process (`src/ui/cli/worker.ts`). */
 export const playing = () => runJob;
 
-/** `worker`: the module of a process; without such a file this one plays everything. `most` processes; null: one a core. */
-export function onCores(worker: URL, most: number | null = null): JobExecutor {
-  const workers = new Workers<Job, JobResult>(runJob, { name: 'study', data: null }, worker, most, 0);
+/**
+ * @param worker module of the worker processes; if the file does not exist, all jobs run in this process
+ * @param maxProcesses null for one process per core
+ */
+export function onCores(worker: URL, maxProcesses: number | null = null): JobExecutor {
+  const workers = new Workers<Job, JobResult>(runJob, { name: 'study', data: null }, worker, maxProcesses, 0);
   return {
     play: (jobs, stop) => workers.results(jobs, stop),
     close: async () => workers.close(),

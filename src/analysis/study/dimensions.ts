@@ -1,4 +1,4 @@
-/** `--vary down-after-milliseconds=1000,5000`: what is tried, and how a scenario is changed to it. */
+/** Parses `--vary down-after-milliseconds=1000,5000`, and applies a varied setting to a scenario. */
 
 import { parse } from 'yaml';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
@@ -16,7 +16,7 @@ import { parseDuration } from '../../util/text/durations.ts';
 import { count, setting } from '../../util/text/numbers.ts';
 import type { StudySetting } from './answer.ts';
 
-/** A value that is to be tried, and where it was written. */
+/** A setting to try, with its source positions for error messages. */
 export interface Wish {
   readonly name: string;
   readonly value: string;
@@ -24,16 +24,16 @@ export interface Wish {
   readonly valueAt: Position;
 }
 
-/** One thing with the values that it is to have. */
+/** All values to try for one setting. */
 export type Dimension = readonly Wish[];
 
-/** Directives in milliseconds, which may be written as durations. */
-const IN_MS = ['down-after-milliseconds', 'failover-timeout', 'master-reboot-down-after-period'];
+/** Directives that take milliseconds. Their values may also be given as durations, such as `5s`. */
+const MS_DIRECTIVES = ['down-after-milliseconds', 'failover-timeout', 'master-reboot-down-after-period'];
 const LATENCY = 'latency';
 const CLIENT = 'client';
 const DATA = 'data';
 
-/** Reads one `--vary`; null when it is none, with the reason in `problems`. */
+/** Parses one `--vary` argument. Returns null and adds an error to `problems` if the text is invalid. */
 export function readDimension(text: string, problems: Problems): Dimension | null {
   const equals = text.indexOf('=');
   const values = text.slice(equals + 1).split(',');
@@ -52,33 +52,36 @@ export function readDimension(text: string, problems: Problems): Dimension | nul
   });
 }
 
-function inFile(name: string, value: string): string {
-  const us = IN_MS.includes(name) ? parseDuration(value) : null;
+function toConfigValue(name: string, value: string): string {
+  const us = MS_DIRECTIVES.includes(name) ? parseDuration(value) : null;
   return us === null ? value : String(us / 1000);
 }
 
-const COUNTED: Readonly<Record<string, string>> = {
+const COUNT_NOUNS: Readonly<Record<string, string>> = {
   replicas: 'replica',
   sentinels: 'Sentinel',
   machines: 'machine',
 };
 
 export function settingOf(name: string, value: string): StudySetting {
-  const written = inFile(name, value);
-  const counted = COUNTED[name];
-  const isMs = IN_MS.includes(name) && /^\d+$/.test(written);
+  const configValue = toConfigValue(name, value);
+  const noun = COUNT_NOUNS[name];
+  const isMs = MS_DIRECTIVES.includes(name) && /^\d+$/.test(configValue);
   const text = isMs
-    ? setting(Number(written))
-    : counted === undefined
-      ? written
-      : count(Number(written), counted);
-  return { name, value: written, text };
+    ? setting(Number(configValue))
+    : noun === undefined
+      ? configValue
+      : count(Number(configValue), noun);
+  return { name, value: configValue, text };
 }
 
 const isTable = (entry: OptionTable[string] | undefined): entry is OptionTable =>
   entry !== undefined && !isOption(entry);
 
-/** `socketTimeout`, or `sentinel.socket_timeout` for one in a group; undefined: the library has none of this name. */
+/**
+ * Looks up a client library option such as `socketTimeout` or, nested, `sentinel.socket_timeout`. Undefined
+ * if the library has no such option.
+ */
 function optionAt(table: OptionTable, path: readonly string[]): Option<unknown> | undefined {
   const [name = '', ...rest] = path;
   const entry = table[name];
@@ -88,59 +91,61 @@ function optionAt(table: OptionTable, path: readonly string[]): Option<unknown> 
 
 type Options = Readonly<Record<string, unknown>>;
 
-function put(options: Options, [name = '', ...rest]: readonly string[], value: unknown): Options {
-  const own = rest.length === 0 ? value : put((options[name] ?? {}) as Options, rest, value);
-  return { ...options, [name]: own };
+function withNestedValue(options: Options, [name = '', ...rest]: readonly string[], value: unknown): Options {
+  const updated = rest.length === 0 ? value : withNestedValue((options[name] ?? {}) as Options, rest, value);
+  return { ...options, [name]: updated };
 }
 
-type Applied = { readonly scenario: Scenario } | { readonly refusal: ChangeRefusal };
+type SettingResult = { readonly scenario: Scenario } | { readonly refusal: ChangeRefusal };
 
-const refused = (message: string, expected: string): Applied => ({ refusal: { message, expected } });
+const reject = (message: string, expected: string): SettingResult => ({ refusal: { message, expected } });
 
-const withLibrary = (scenario: Scenario, library: LibraryPlan): Applied => ({
+const withLibrary = (scenario: Scenario, library: LibraryPlan): SettingResult => ({
   scenario: { ...scenario, clients: scenario.clients.map((client) => ({ ...client, library })) },
 });
 
-/** Undefined: it is no option of the application's library. */
-function withOption(scenario: Scenario, { name, value }: Change): Applied | undefined {
+/** Sets an option of the client library. Undefined if the library has no option of this name. */
+function withOption(scenario: Scenario, { name, value }: Change): SettingResult | undefined {
   const library = scenario.clients[0]?.library;
-  const known = library === undefined ? null : findLibrary(library.like);
+  const model = library === undefined ? null : findLibrary(library.like);
   const path = name.split('.');
-  const option = known === null ? undefined : optionAt(known.options, path);
+  const option = model === null ? undefined : optionAt(model.options, path);
   if (library === undefined || option === undefined) return undefined;
-  const plain: unknown = parse(value);
-  if (option.read(plain) === null)
-    return refused(`${name} of ${library.like} cannot be this`, option.expected);
-  return withLibrary(scenario, { ...library, options: put(library.options, path, plain) });
+  const parsed: unknown = parse(value);
+  if (option.read(parsed) === null)
+    return reject(`${name} of ${library.like} cannot be this`, option.expected);
+  return withLibrary(scenario, { ...library, options: withNestedValue(library.options, path, parsed) });
 }
 
-function withLatency(scenario: Scenario, value: string): Applied {
+function withLatency(scenario: Scenario, value: string): SettingResult {
   const latencyUs = parseDuration(value);
-  if (latencyUs === null || latencyUs < 0) return refused('a latency is a duration', '50us, 1ms, 20ms');
+  if (latencyUs === null || latencyUs < 0) return reject('a latency is a duration', '50us, 1ms, 20ms');
   return { scenario: { ...scenario, network: { ...scenario.network, latencyUs } } };
 }
 
-const MOST_BYTES = 1e12;
+const MAX_DATA_BYTES = 1e12;
 
-function withWrittenData(scenario: Scenario, value: string): Applied {
-  const read = parseMemory(value, 0, MOST_BYTES);
-  return 'error' in read
-    ? refused('this is no size', '500mb, 2gb')
-    : { scenario: withData(scenario, read.value) };
+function withDataSize(scenario: Scenario, value: string): SettingResult {
+  const size = parseMemory(value, 0, MAX_DATA_BYTES);
+  return 'error' in size
+    ? reject('this is no size', '500mb, 2gb')
+    : { scenario: withData(scenario, size.value) };
 }
 
-/** The scenario with this setting; undefined: nothing is called so. */
-export function withSetting(scenario: Scenario, setting: Change): Applied | undefined {
+/** Applies a setting to the scenario. Undefined if the name of the setting is unknown. */
+export function withSetting(scenario: Scenario, setting: Change): SettingResult | undefined {
   const { name, value } = setting;
   if (name === LATENCY) return withLatency(scenario, value);
-  if (name === DATA) return withWrittenData(scenario, value);
+  if (name === DATA) return withDataSize(scenario, value);
   if (name === CLIENT) return withLibrary(scenario, readApplication(value).library);
   if (!isChangeable(name)) return withOption(scenario, setting);
-  const changed = change(scenario.deployment, setting);
-  return 'refusal' in changed ? changed : { scenario: { ...scenario, deployment: changed.deployment } };
+  const result = change(scenario.deployment, setting);
+  return 'refusal' in result ? result : { scenario: { ...scenario, deployment: result.deployment } };
 }
 
-/** All that can be varied by name, for suggestions; options of the application's library too. */
+/**
+ * The names of all settings that can be varied, including client library options, for "did you mean" hints.
+ */
 export function variableNames({ clients }: Scenario): readonly string[] {
   const library = clients[0]?.library;
   const options = library === undefined ? {} : findLibrary(library.like)!.options;

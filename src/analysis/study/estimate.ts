@@ -1,23 +1,26 @@
-/** What few runs tell about a year: means of rounds, weighed by rates, with honest intervals. */
+/** Confidence intervals for yearly figures, estimated from small samples that are weighted by fault rates. */
 
 import { normalQuantile } from '../../experiment/faults/lengths.ts';
 import type { Estimate } from './answer.ts';
 
-/** Independent measurements of the same thing, each already worth its share of a year. */
+/**
+ * Independent measurements of one quantity, one per sampling round, already weighted by the yearly fault
+ * rate.
+ */
 export type Rounds = readonly number[];
 
 export interface Sampled {
   readonly rounds: Rounds;
-  /** Variance of their mean that so few of them may not show. */
-  readonly hidden?: number;
+  /** Added to the variance of the mean, to cover variation that a small sample may miss. */
+  readonly extraVariance?: number;
 }
 
 interface Moments {
   readonly mean: number;
-  /** Of the mean. */
+  /** Variance of the mean. */
   readonly variance: number;
   readonly count: number;
-  /** Of the mean: its third central moment, divided by its variance. */
+  /** Third central moment of the mean, divided by the variance of the mean. */
   readonly skew: number;
 }
 
@@ -30,73 +33,79 @@ export function momentsOf(rounds: Rounds): Moments {
   return { mean, variance: count < 2 ? 0 : squares / (count - 1) / count, count, skew };
 }
 
-/** The share `above` of Student's distribution lies above this: the expansion of Fisher and Cornish in the normal quantile. */
-export function studentQuantile(above: number, freedom: number): number {
-  const z = -normalQuantile(above);
+/**
+ * The value that Student's t-distribution exceeds with probability `upperTail`. Uses the Cornish-Fisher
+ * expansion in the normal quantile.
+ */
+export function studentQuantile(upperTail: number, degreesOfFreedom: number): number {
+  const z = -normalQuantile(upperTail);
   const terms = [
     z,
     (z ** 3 + z) / 4,
     (5 * z ** 5 + 16 * z ** 3 + 3 * z) / 96,
     (3 * z ** 7 + 19 * z ** 5 + 17 * z ** 3 - 15 * z) / 384,
   ];
-  return terms.reduce((sum, term, power) => sum + term / freedom ** power, 0);
+  return terms.reduce((sum, term, power) => sum + term / degreesOfFreedom ** power, 0);
 }
 
 const sum = (values: readonly number[]) => values.reduce((total, each) => total + each, 0);
 
 /**
- * How far the mean of something that cannot be negative may be off, downwards and upwards. Few rounds hide most of what is rare, and
- * its variance grows with its mean: the upper bound is that of a score test. Where something frequent hides how skewed the rest is, as
- * short stalls do with long ones, the rounds' own skewness moves it further (the expansion of Hall 1992).
+ * The lower and upper error margin of the mean of a non-negative quantity. Small samples miss most rare
+ * events, whose variance grows with their mean, so the upper bound is that of a score test. Where frequent
+ * values mask a skewed tail, as short pauses do with long ones, the sample skewness raises the bound further
+ * (expansion of Hall 1992).
  */
-function reachesOf({ mean, variance, count, skew }: Moments, doubt: number): readonly [number, number] {
+function errorMargins({ mean, variance, count, skew }: Moments, alpha: number): readonly [number, number] {
   if (variance === 0) return [0, 0];
-  const quantile = studentQuantile(doubt / 2, count - 1);
-  const reach = quantile * Math.sqrt(variance);
-  const shift = Math.max(reach ** 2 / mean / 2, (skew * (1 + 2 * quantile ** 2)) / 6);
-  return [Math.min(mean, reach), shift + Math.hypot(reach, shift)];
+  const quantile = studentQuantile(alpha / 2, count - 1);
+  const margin = quantile * Math.sqrt(variance);
+  const shift = Math.max(margin ** 2 / mean / 2, (skew * (1 + 2 * quantile ** 2)) / 6);
+  return [Math.min(mean, margin), shift + Math.hypot(margin, shift)];
 }
 
 /**
- * The sum of independent means that cannot be negative. Each has an interval of its own first (Zou and Donner 2008): a fault with three
- * rounds would otherwise borrow the certainty, and the symmetry, of those with many.
+ * Estimates the sum of independent non-negative means. Each mean gets its own interval first (Zou and Donner
+ * 2008). Otherwise a fault with three rounds would inherit the precision and symmetry of faults with many
+ * rounds.
  */
-export function sumOf(parts: readonly Sampled[], doubt = 0.05): Estimate {
+export function sumOf(parts: readonly Sampled[], alpha = 0.05): Estimate {
   const moments = parts
     .filter(({ rounds }) => rounds.length > 0)
-    .map(({ rounds, hidden = 0 }) => {
-      const shown = momentsOf(rounds);
-      return { ...shown, variance: shown.variance + hidden };
+    .map(({ rounds, extraVariance = 0 }) => {
+      const observed = momentsOf(rounds);
+      return { ...observed, variance: observed.variance + extraVariance };
     });
   const value = sum(moments.map(({ mean }) => mean));
-  const reaches = moments.map((each) => reachesOf(each, doubt));
+  const margins = moments.map((each) => errorMargins(each, alpha));
   return {
     value,
-    low: value - Math.hypot(...reaches.map(([down]) => down)),
-    high: value + Math.hypot(...reaches.map(([, up]) => up)),
+    low: value - Math.hypot(...margins.map(([down]) => down)),
+    high: value + Math.hypot(...margins.map(([, up]) => up)),
   };
 }
 
-/** The sum of independent mean differences: Welch's interval, which `doubt` of all such intervals miss. */
-export function differenceOf(parts: readonly Rounds[], doubt = 0.05): Estimate {
+/** Estimates the sum of independent mean differences, with Welch's interval at significance level `alpha`. */
+export function differenceOf(parts: readonly Rounds[], alpha = 0.05): Estimate {
   const moments = parts.filter((rounds) => rounds.length > 0).map(momentsOf);
   const value = sum(moments.map(({ mean }) => mean));
   const variance = sum(moments.map((each) => each.variance));
   if (variance === 0) return { value, low: value, high: value };
-  const spread = sum(moments.map((each) => each.variance ** 2 / Math.max(1, each.count - 1)));
-  const reach = studentQuantile(doubt / 2, variance ** 2 / spread) * Math.sqrt(variance);
-  return { value, low: value - reach, high: value + reach };
+  const welchDenominator = sum(moments.map((each) => each.variance ** 2 / Math.max(1, each.count - 1)));
+  const margin = studentQuantile(alpha / 2, variance ** 2 / welchDenominator) * Math.sqrt(variance);
+  return { value, low: value - margin, high: value + margin };
 }
 
 /**
- * So often at most something happens that `runs` rounds never showed. The longer a fault, the more it does: whatever happened in a
- * part of its lengths would happen in the longer ones too. `weights` are those of the parts, the shortest first.
+ * Upper bound on the probability of an event that was never observed in `rounds` rounds. Assumes that longer
+ * faults do more harm: an event that occurs in one duration stratum also occurs in all longer ones. `weights`
+ * are the weights of the strata, shortest first.
  */
-export function unseenBound(weights: readonly number[], rounds: number, doubt = 0.05): number {
+export function unseenBound(weights: readonly number[], rounds: number, alpha = 0.05): number {
   const bounds = weights.map((_, first) => {
     const longer = weights.slice(first);
     const share = longer.reduce((sum, weight) => sum + weight, 0);
-    return share * (1 - (doubt / 2) ** (1 / (rounds * longer.length)));
+    return share * (1 - (alpha / 2) ** (1 / (rounds * longer.length)));
   });
   return Math.max(...bounds);
 }

@@ -1,4 +1,4 @@
-/** Plays a study. */
+/** Runs a study. */
 import { distFile } from '../../util/distFile.ts';
 import type { Answer } from './answer.ts';
 import { answerOf } from './answerOf.ts';
@@ -9,41 +9,41 @@ import type { Study } from './study.ts';
 import { worstRun } from './worst.ts';
 
 export interface Exploring {
-  /** Who plays the runs, and is closed by whoever made it; all cores of this machine when it is left out. */
+  /** The executor that runs the jobs; the caller must close it. Default: all cores of this machine. */
   readonly player?: JobExecutor;
-  /** Ends it early, with the answer so far. */
+  /** Ends the study early. The last result then covers the runs so far. */
   readonly stop?: AbortSignal;
-  /** Called with every result. */
+  /** Called after every job with the total number of finished runs. */
   readonly progress?: (runs: number) => void;
-  /** Where the worst run of each variant is written; null: nowhere. */
+  /** Folder for the worst run of each variant. Null: no files are written. */
   readonly folder?: string | null;
 }
 
-const NEVER = new AbortController().signal;
+const NEVER_ABORTED = new AbortController().signal;
 
-/** Answers so far, the last of them for good. */
-export async function* explore(study: Study, exploring: Exploring = {}): AsyncGenerator<Answer> {
-  const { stop = NEVER, progress, folder = null } = exploring;
-  const player = exploring.player ?? onCores(distFile('worker.js'));
-  const race = new AdaptiveSampler(study);
-  const endsAt = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
+/** Yields an interim result after each batch of jobs, and the final result last. */
+export async function* explore(study: Study, options: Exploring = {}): AsyncGenerator<Answer> {
+  const { stop = NEVER_ABORTED, progress, folder = null } = options;
+  const executor = options.player ?? onCores(distFile('worker.js'));
+  const sampler = new AdaptiveSampler(study);
+  const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
   let runs = 0;
   try {
-    for (let planned = race.next(); planned.length > 0; planned = race.next()) {
+    for (let planned = sampler.next(); planned.length > 0; planned = sampler.next()) {
       const results = new Map<string, JobResult>();
       const jobs = planned.map(({ job }) => job);
-      for await (const result of player.play(jobs, stop)) {
+      for await (const result of executor.play(jobs, stop)) {
         results.set(result.key, result);
         runs += result.outcomes.length;
         progress?.(runs);
       }
-      race.take(planned, results);
-      if (stop.aborted || performance.now() >= endsAt) break;
-      yield answerOf(race, { end: 'underway', worstOf: () => null });
+      sampler.take(planned, results);
+      if (stop.aborted || performance.now() >= deadline) break;
+      yield answerOf(sampler, { end: 'underway', worstOf: () => null });
     }
-    const end = race.isFirm ? 'firm' : stop.aborted ? 'stopped' : 'budget';
-    yield answerOf(race, { end, worstOf: (runner) => worstRun(race, runner, folder) });
+    const end = sampler.isFirm ? 'firm' : stop.aborted ? 'stopped' : 'budget';
+    yield answerOf(sampler, { end, worstOf: (candidate) => worstRun(sampler, candidate, folder) });
   } finally {
-    if (exploring.player === undefined) await player.close();
+    if (options.player === undefined) await executor.close();
   }
 }

@@ -1,4 +1,7 @@
-/** Faults as a study file or `--faults` has them: a preset, other rates and lengths, and faults of one's own. */
+/**
+ * Reads the faults of a study file or of `--faults`: a preset, overridden rates and durations, and custom
+ * faults.
+ */
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { duration, durationRange } from '../../domain/scenario/shapes.ts';
@@ -35,8 +38,8 @@ const length = lazy(() =>
     .meta({ id: 'length', description: 'how long it lasts: 5s, 1s..3s, { median: 3m, sigma: 0.7 }' }),
 );
 
-const changedFault = lazy(() => z.strictObject({ perYear: rate().optional(), length: length().optional() }));
-const ownFault = lazy(() =>
+const faultOverride = lazy(() => z.strictObject({ perYear: rate().optional(), length: length().optional() }));
+const customFault = lazy(() =>
   z.strictObject({
     about: z.string().optional(),
     does: z.enum(STUDY_FAULT_KINDS),
@@ -56,60 +59,73 @@ const drill = lazy(() =>
     .meta({ description: 'the timeline of a scenario file, played on every variant' }),
 );
 
-/** The value of `faults:`, and the whole of a file for `--faults`. */
+/** Schema of the `faults:` key of a study file, and of a whole `--faults` file. */
 export const faultsSchema = lazy(() => {
   const presets = z.enum(Object.keys(PRESETS) as [string, ...string[]]);
   return z
-    .union([presets, z.record(z.string(), z.union([presets, rate(), changedFault(), ownFault(), drill()]))], {
-      error: `a preset (${Object.keys(PRESETS).join(', ')}) or a mapping is expected`,
-    })
+    .union(
+      [presets, z.record(z.string(), z.union([presets, rate(), faultOverride(), customFault(), drill()]))],
+      {
+        error: `a preset (${Object.keys(PRESETS).join(', ')}) or a mapping is expected`,
+      },
+    )
     .meta({ description: 'what happens to the cluster, and how often a year' });
 });
 
-type WrittenLength = z.infer<ReturnType<typeof length>>;
-type OwnFault = z.infer<ReturnType<typeof ownFault>>;
-type WrittenDrill = z.infer<ReturnType<typeof drill>>;
-type ChangedFault = number | z.infer<ReturnType<typeof changedFault>>;
+type DurationInput = z.infer<ReturnType<typeof length>>;
+type CustomFaultInput = z.infer<ReturnType<typeof customFault>>;
+type DrillInput = z.infer<ReturnType<typeof drill>>;
+type FaultOverride = number | z.infer<ReturnType<typeof faultOverride>>;
 
-const ms = (text: string) => parseDuration(text)! / 1000;
+const parseMs = (text: string) => parseDuration(text)! / 1000;
 
-function lengthOf(written: WrittenLength): Length {
-  if (typeof written === 'string') {
-    const { min, max } = parseDurationRange(written)!;
+function toDistribution(input: DurationInput): Length {
+  if (typeof input === 'string') {
+    const { min, max } = parseDurationRange(input)!;
     return { kind: 'uniform', fromMs: min / 1000, toMs: max / 1000 };
   }
-  if ('median' in written) return { kind: 'lognormal', medianMs: ms(written.median), sigma: written.sigma };
-  return { kind: 'pareto', leastMs: ms(written.least), slope: written.slope, mostMs: ms(written.most) };
+  if ('median' in input) return { kind: 'lognormal', medianMs: parseMs(input.median), sigma: input.sigma };
+  return { kind: 'pareto', leastMs: parseMs(input.least), slope: input.slope, mostMs: parseMs(input.most) };
 }
 
-const YOURS = { source: 'yours', basis: 'yours' } as const;
+const USER_DEFINED = { source: 'yours', basis: 'yours' } as const;
 
-function ownOf(name: string, written: OwnFault): Fault {
-  const { about = name, does, per = 'master', perYear } = written;
-  return { name, about, mishap: does, per, perYear, length: lengthOf(written.length), ...YOURS };
+function toCustomFault(name: string, input: CustomFaultInput): Fault {
+  const { about = name, does, per = 'master', perYear } = input;
+  return { name, about, mishap: does, per, perYear, length: toDistribution(input.length), ...USER_DEFINED };
 }
 
-function drillOf(name: string, written: WrittenDrill, node: YamlNode, problems: Problems): Drill {
-  const { about = name, perYear } = written;
-  const scenario = pathFrom(dirname(node.at.file), written.scenario);
+function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Problems): Drill {
+  const { about = name, perYear } = input;
+  const scenario = pathFrom(dirname(node.at.file), input.scenario);
   const scenarioAt = child(node, 'scenario')!.at;
   if (pathKind(scenario) !== 'file')
     addError(problems, scenarioAt, 'cannot read the scenario: there is no such file', {
       found: scenario,
       expected: 'a scenario file, relative to this file',
     });
-  return { name, about, scenario, scenarioAt, perYear, ...YOURS };
+  return { name, about, scenario, scenarioAt, perYear, ...USER_DEFINED };
 }
 
-/** A known fault with another rate or length. */
-function changedOf(known: Fault, written: ChangedFault): Fault {
-  if (typeof written === 'number') return { ...known, perYear: written, ...YOURS };
-  const { perYear = known.perYear, length: own } = written;
-  return { ...known, perYear, length: own === undefined ? known.length : lengthOf(own), ...YOURS };
+/** A preset fault with an overridden rate or duration. */
+function withOverride(presetFault: Fault, input: FaultOverride): Fault {
+  if (typeof input === 'number') return { ...presetFault, perYear: input, ...USER_DEFINED };
+  const { perYear = presetFault.perYear, length: newLength } = input;
+  return {
+    ...presetFault,
+    perYear,
+    length: newLength === undefined ? presetFault.length : toDistribution(newLength),
+    ...USER_DEFINED,
+  };
 }
 
-function reportUnknown(name: string, at: Position, known: readonly Fault[], problems: Problems): void {
-  const names = known.map((fault) => fault.name);
+function reportUnknownFault(
+  name: string,
+  at: Position,
+  presetFaults: readonly Fault[],
+  problems: Problems,
+): void {
+  const names = presetFaults.map((fault) => fault.name);
   addError(problems, at, `there is no fault ${name} to change`, {
     found: name,
     expected: `one of ${names.join(', ')}; or one of your own, with does, perYear and length, or with scenario and perYear`,
@@ -117,23 +133,23 @@ function reportUnknown(name: string, at: Position, known: readonly Fault[], prob
   });
 }
 
-/** The faults of a preset with the changes of the file; those that never happen are left out. */
+/** The faults of a preset with the file's overrides and additions. Faults with a rate of 0 are dropped. */
 export function readFaults(node: YamlNode, problems: Problems): readonly (Fault | Drill)[] {
-  const written = check(faultsSchema(), node, problems);
-  if (written === null) return [];
-  if (typeof written === 'string') return PRESETS[written]!;
+  const input = check(faultsSchema(), node, problems);
+  if (input === null) return [];
+  if (typeof input === 'string') return PRESETS[input]!;
   const preset = child(node, 'preset');
-  const known = PRESETS[preset === undefined ? DEFAULT_PRESET : String(toPlain(preset))] ?? [];
-  const faults = new Map<string, Fault | Drill>(known.map((fault) => [fault.name, fault]));
-  for (const [name, { keyAt, value: own }] of entriesOf(node)) {
+  const presetFaults = PRESETS[preset === undefined ? DEFAULT_PRESET : String(toPlain(preset))] ?? [];
+  const faults = new Map<string, Fault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
+  for (const [name, { keyAt, value: valueNode }] of entriesOf(node)) {
     if (name === 'preset') continue;
-    const value = written[name] as ChangedFault | OwnFault | WrittenDrill;
-    const before = known.find((fault) => fault.name === name);
+    const value = input[name] as FaultOverride | CustomFaultInput | DrillInput;
+    const presetFault = presetFaults.find((fault) => fault.name === name);
     if (typeof value === 'object' && 'scenario' in value)
-      faults.set(name, drillOf(name, value, own, problems));
-    else if (typeof value === 'object' && 'does' in value) faults.set(name, ownOf(name, value));
-    else if (before === undefined) reportUnknown(name, keyAt, known, problems);
-    else faults.set(name, changedOf(before, value));
+      faults.set(name, toDrill(name, value, valueNode, problems));
+    else if (typeof value === 'object' && 'does' in value) faults.set(name, toCustomFault(name, value));
+    else if (presetFault === undefined) reportUnknownFault(name, keyAt, presetFaults, problems);
+    else faults.set(name, withOverride(presetFault, value));
   }
   return [...faults.values()].filter(({ perYear }) => perYear > 0);
 }

@@ -1,32 +1,34 @@
 /**
- * The work of a study in pieces that any machine can do: a job is plain JSON data, its result a pure function of it. Whoever plays
- * jobs (processes, a queue, another machine) needs this file alone.
+ * Jobs: the units of work of a study. A job is plain JSON data and its result is a pure function of the job,
+ * so any machine can run it. An executor (process pool, queue, remote machine) needs only this file.
  */
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 
-/** Some runs of one variant under one kind of fault. */
+/** A batch of runs of one variant under one fault. */
 export interface Job {
-  /** A hash of all that follows and of the version of the simulator: equal keys have equal results. Hexadecimal. */
+  /** Hex hash of the other fields and the simulator version. Jobs with equal keys have equal results. */
   readonly key: string;
-  /** The cluster and its application, as text (`plainText`): the same for all jobs of a variant. */
+  /** The cluster and its client, serialized with `plainText`. Identical for all jobs of a variant. */
   readonly cluster: string;
-  /** What happens, as text: the same for all jobs of a fault. */
+  /** The serialized fault. Identical for all jobs of a fault. */
   readonly fault: string;
-  /** Luck: run `n` has the same in every variant. */
+  /** The seed of the study. Run `n` derives the same seed from it in every variant. */
   readonly seed: number;
-  /** Runs `first` to `first + count - 1` of this variant and fault. */
+  /** The job covers the runs `first` to `first + count - 1` of this variant and fault. */
   readonly first: number;
   readonly count: number;
 }
 
 export interface JobResult {
-  /** Of the job. */
+  /** The key of the job. */
   readonly key: string;
-  /** In the order of its runs. */
+  /** One outcome per run, in run order. */
   readonly outcomes: readonly Outcome[];
 }
 
-/** Whoever carries out jobs. Results may come in any order; it ends early, without an error, when `stop` is given. */
+/**
+ * Runs jobs. `play` may yield results in any order, and ends early without an error when `stop` is aborted.
+ */
 export interface JobExecutor {
   play(jobs: readonly Job[], stop: AbortSignal): AsyncIterable<JobResult>;
   close(): Promise<void>;

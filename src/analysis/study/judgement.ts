@@ -1,4 +1,4 @@
-/** Whether a variant keeps to a requirement, as far as the runs so far can tell. */
+/** Decides from the runs so far whether a variant meets a requirement. */
 import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
@@ -11,54 +11,63 @@ export interface Judgement {
   readonly observed: Estimate | null;
 }
 
-const DOUBT = 0.05;
-/** What every run has to keep to is taken for kept after so many. */
-const ENOUGH = 100;
+const ALPHA = 0.05;
+/** A requirement on every single run counts as met after this many runs without a violation. */
+const MIN_PASSING_RUNS = 100;
 
-/** What each kind of requirement limits. */
+/** The yearly figure that each kind of requirement limits. */
 export const LIMITED: Readonly<Record<string, YearFigure>> = {
   downtime: 'withoutWrites',
   lostWrites: 'lost',
   failovers: 'needless',
 };
 
-function verdictOn({ low, high }: Estimate, limit: number): RequirementVerdict {
+function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerdict {
   if (high !== null && high <= limit) return 'met';
   return low > limit ? 'missed' : 'open';
 }
 
-/** Of each crash; a failover that did not come took for ever. */
+/** The measured value for each master crash. A failover that never happened counts as `Number.MAX_VALUE`. */
 function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
   if (expectation.kind === 'downtime') return sample.downtimes;
   if (expectation.kind === 'lostWrites') return sample.losses;
   return sample.failovers.map((ms) => ms ?? Number.MAX_VALUE);
 }
 
-/** The quantile of some values with its bounds; the greatest value stands for a bound that so few cannot give. */
+/**
+ * A quantile with its confidence bounds. If there are too few values, the lower bound is the minimum and the
+ * upper bound is null. Returns null if there are no values.
+ */
 export function quantileEstimate(values: readonly number[], percent: number): Estimate | null {
   const ascending = [...values].sort((a, b) => a - b);
   const value = quantile(ascending, percent);
   if (value === undefined) return null;
-  const { low, high } = quantileBounds(ascending, percent, DOUBT);
+  const { low, high } = quantileBounds(ascending, percent, ALPHA);
   return { value, low: low ?? ascending[0]!, high };
 }
 
-/** `deaths`: what came of the master's; `yearly` tells a figure of a year. */
+/**
+ * @param crashSample the runs with a permanent master crash
+ * @param yearly estimates a yearly figure of the variant
+ */
 export function judge(
   requirement: StudyRequirement,
-  deaths: Sample | null,
-  yearly: (measure: Measure) => Estimate,
+  crashSample: Sample | null,
+  yearly: (metric: Measure) => Estimate,
 ): Judgement {
   const { expectation, percentile, isYearly } = requirement;
   const limit = limitOf(expectation)!;
   if (isYearly) {
     const observed = yearly(LIMITED[expectation.kind]!);
-    return { observed, verdict: verdictOn(observed, limit) };
+    return { observed, verdict: compareToLimit(observed, limit) };
   }
-  const values = deaths === null ? [] : valuesOf(requirement, deaths);
+  const values = crashSample === null ? [] : valuesOf(requirement, crashSample);
   const observed = quantileEstimate(values, percentile ?? 100);
   if (observed === null) return { verdict: 'open', observed };
-  if (percentile !== null) return { verdict: verdictOn(observed, limit), observed };
-  const isKept = observed.value <= limit;
-  return { verdict: isKept ? (values.length < ENOUGH ? 'open' : 'met') : 'missed', observed };
+  if (percentile !== null) return { verdict: compareToLimit(observed, limit), observed };
+  const isWithinLimit = observed.value <= limit;
+  return {
+    verdict: isWithinLimit ? (values.length < MIN_PASSING_RUNS ? 'open' : 'met') : 'missed',
+    observed,
+  };
 }

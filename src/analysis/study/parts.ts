@@ -1,25 +1,27 @@
-/** A study in parts, for machines that do not know of each other: each plays its own, and one puts them together. */
+/**
+ * Splits a study into shards. Independent machines run one shard each, and one machine merges the results.
+ */
 import type { Job, JobExecutor } from './jobs.ts';
 import { AdaptiveSampler } from './race.ts';
 import type { Results } from './store.ts';
 import type { Study } from './study.ts';
 
-/** Part 2 of 8. */
+/** Shard number `part` (from 1) of `of` shards. */
 export interface Part {
   readonly part: number;
   readonly of: number;
 }
 
-/** All that a study without decisions on the way plays. */
+/** All jobs of the study with a fixed plan, that is, without adaptive sampling. */
 export function jobsOf(study: Study): readonly Job[] {
   return new AdaptiveSampler({ ...study, isFixed: true }).next().map(({ job }) => job);
 }
 
-/** Dealt out in the order of their keys, which is as good as shuffled: long and short ones are spread evenly. */
+/** Assigns jobs round-robin in key order. Keys are hashes, so long and short jobs are spread evenly. */
 export function jobsOfPart(jobs: readonly Job[], { part, of }: Part): readonly Job[] {
   const keys = jobs.map(({ key }) => key).sort();
-  const own = new Set(keys.filter((_, place) => place % of === part - 1));
-  return jobs.filter(({ key }) => own.has(key));
+  const shardKeys = new Set(keys.filter((_, index) => index % of === part - 1));
+  return jobs.filter(({ key }) => shardKeys.has(key));
 }
 
 export const runsOfJobs = (jobs: readonly Job[]) => jobs.reduce((sum, { count }) => sum + count, 0);
@@ -28,15 +30,15 @@ export function missingIn(results: Results, jobs: readonly Job[]): readonly Job[
   return jobs.filter(({ key }) => !results.has(key));
 }
 
-/** The number of runs that were played or known. */
+/** Runs the jobs of a shard. Returns the number of finished runs, including cached ones. */
 export async function playPart(
   jobs: readonly Job[],
-  player: JobExecutor,
+  executor: JobExecutor,
   stop: AbortSignal,
   progress: (runs: number) => void,
 ): Promise<number> {
   let runs = 0;
-  for await (const { outcomes } of player.play(jobs, stop)) {
+  for await (const { outcomes } of executor.play(jobs, stop)) {
     runs += outcomes.length;
     progress(runs);
   }

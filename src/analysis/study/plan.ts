@@ -1,4 +1,4 @@
-/** From what is asked to a study: its variants, its faults, what must hold. */
+/** Turns a study request into a {@link Study}: its variants, faults and requirements. */
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -24,59 +24,71 @@ import type { Place, Question } from './studyFile.ts';
 import { suggestedFor } from './suggested.ts';
 import { type Base, combinations, nameOf, variantOf } from './variants.ts';
 
-/** How much is played, and by what. */
+/** The seed, the run and time limits, and the simulator build of a study. */
 export interface Extent {
   readonly seed: number;
   readonly runs: number;
   readonly isFixed?: boolean;
   readonly timeMs: number | null;
   readonly build: string;
-  /** Gives the same answer again. */
+  /** The command that reproduces the result. */
   readonly command: string;
 }
 
-/** The library that is asked for, else the one that the deployment's own services use. */
-function libraryOf({ scenario }: PreparedRun, asked: Application | null): Application | null {
-  return asked ?? applicationsOf([], scenario.deployment).find(({ isOwn }) => isOwn) ?? null;
+/**
+ * The requested client library, or else the one that the deployment's own services use. Null if there is
+ * neither.
+ */
+function libraryOf({ scenario }: PreparedRun, requested: Application | null): Application | null {
+  return requested ?? applicationsOf([], scenario.deployment).find(({ isOwn }) => isOwn) ?? null;
 }
 
-/** Nothing happens, and one application writes. Without Sentinels it knows the master's address alone. */
-function baseOf(prepared: PreparedRun, asked: Application | null): Base {
+/**
+ * The base scenario of all variants: no faults, and one writing client. Without Sentinels the client later
+ * connects directly to the master.
+ */
+function baseOf(prepared: PreparedRun, requested: Application | null): Base {
   const { scenario } = prepared;
-  const library = libraryOf(prepared, asked)?.library;
+  const library = libraryOf(prepared, requested)?.library;
   const client = {
     ...scenario.clients[0]!,
     name: APPLICATION,
     ...(library === undefined ? {} : { library }),
   };
-  const quiet = { ...scenario, timeline: [], expect: [], clients: [client] };
-  return { prepared, scenario: scenario.dataset.keys > 0 ? quiet : withData(quiet, dataBytes(scenario)) };
+  const faultFree = { ...scenario, timeline: [], expect: [], clients: [client] };
+  return {
+    prepared,
+    scenario: scenario.dataset.keys > 0 ? faultFree : withData(faultFree, defaultDataBytes(scenario)),
+  };
 }
 
-const USUAL_BYTES = 1_000_000_000;
+const DEFAULT_DATA_BYTES = 1_000_000_000;
 
-/** Nobody says how much data there is: half of what there is room for. */
-function dataBytes({ deployment }: Scenario): number {
+/** The data set size if the user gives none: 1 GB, or half of the smallest `maxmemory` if that is less. */
+function defaultDataBytes({ deployment }: Scenario): number {
   const limits = deployment.redis.map(({ config }) => config.maxmemoryBytes).filter((bytes) => bytes > 0);
-  return Math.min(USUAL_BYTES, ...limits.map((bytes) => bytes / 2));
+  return Math.min(DEFAULT_DATA_BYTES, ...limits.map((bytes) => bytes / 2));
 }
 
-const A_YEAR = / a year$/;
+const YEARLY_SUFFIX = / a year$/;
 
-/** `needless failovers atMost 2 a year`: the words of every requirement, and for what time they are meant. */
+/**
+ * Parses requirements. The suffix "a year", as in `needless failovers atMost 2 a year`, makes a requirement
+ * yearly.
+ */
 function requirementsOf(texts: readonly string[], { deployment }: Scenario): StudyRequirement[] {
   return [...new Set(texts)].flatMap((text) => {
-    const isYearly = A_YEAR.test(text);
-    const plain = text.replace(A_YEAR, '').replace(/^needless /, '');
+    const isYearly = YEARLY_SUFFIX.test(text);
+    const plain = text.replace(YEARLY_SUFFIX, '').replace(/^needless /, '');
     return readRequirements([plain], deployment, [APPLICATION]).map((each) => ({ ...each, text, isYearly }));
   });
 }
 
-function questionOf({ question, dimensions, named }: Question, variants: readonly Variant[]): string {
+function titleOf({ question, dimensions, named }: Question, variants: readonly Variant[]): string {
   if (question !== null) return question;
-  const varied = dimensions.map((wishes) => {
-    const texts = wishes.map(({ name, value }) => settingOf(name, value).text);
-    return `${wishes[0]!.name}: ${texts.length === 1 ? texts[0] : `${texts.slice(0, -1).join(', ')} or ${texts.at(-1)}`}?`;
+  const varied = dimensions.map((settings) => {
+    const texts = settings.map(({ name, value }) => settingOf(name, value).text);
+    return `${settings[0]!.name}: ${texts.length === 1 ? texts[0] : `${texts.slice(0, -1).join(', ')} or ${texts.at(-1)}`}?`;
   });
   if (varied.length > 0) return varied.join(' ');
   const names = variants.map(({ name }) => name);
@@ -84,7 +96,7 @@ function questionOf({ question, dimensions, named }: Question, variants: readonl
   return `${names.slice(0, -1).join(', ')} or ${names.at(-1)}?`;
 }
 
-function membersText(deployment: Scenario['deployment']): string {
+function nodeCountsText(deployment: Scenario['deployment']): string {
   const { redis, sentinels } = deployment;
   const masters = mastersOf(deployment).length;
   return list([
@@ -94,17 +106,19 @@ function membersText(deployment: Scenario['deployment']): string {
   ]);
 }
 
-/** What of two paths differs, for names: `before`, `after`. */
-function namesOf(places: readonly Place[]): (string | null)[] {
-  if (places.length === 1) return [null];
-  const parts = places.map(({ path }) => path.split('/').filter((part) => part !== '' && part !== '.'));
-  const lastApart = (own: readonly string[]) =>
-    own.findLast((part) => parts.filter((other) => other.includes(part)).length === 1);
-  return parts.map((own, place) => lastApart(own) ?? `${own.at(-1)} ${place + 1}`);
+/** Names each deployment after the last path segment that is unique to it, e.g. `before` and `after`. */
+function deploymentNames(sources: readonly Place[]): (string | null)[] {
+  if (sources.length === 1) return [null];
+  const parts = sources.map(({ path }) => path.split('/').filter((part) => part !== '' && part !== '.'));
+  const lastUniqueSegment = (segments: readonly string[]) =>
+    segments.findLast((part) => parts.filter((other) => other.includes(part)).length === 1);
+  return parts.map((segments, index) => lastUniqueSegment(segments) ?? `${segments.at(-1)} ${index + 1}`);
 }
 
-/** How old the dumps are that a fault finds, where there is no append-only file. */
-function dumpsText(variants: readonly Variant[]): string[] {
+/**
+ * States the maximum age of the RDB snapshot at the time of a fault, for servers without an append-only file.
+ */
+function rdbAgeText(variants: readonly Variant[]): string[] {
   const everyMs = variants.flatMap(({ scenario: { deployment, clients } }) =>
     serversWithDumpAlone(deployment).map(({ config }) => savedEveryMs(config, clients[0]!.writeUs! / 1000)),
   );
@@ -115,19 +129,24 @@ function dumpsText(variants: readonly Variant[]): string[] {
       ];
 }
 
-/** What only those feel who read from replicas. */
-const FOR_READERS = ['parallel-syncs', 'repl-backlog-size', 'repl-backlog-ttl', 'repl-diskless-load'];
+/** Settings that only affect clients that read from replicas. */
+const REPLICA_READ_SETTINGS = [
+  'parallel-syncs',
+  'repl-backlog-size',
+  'repl-backlog-ttl',
+  'repl-diskless-load',
+];
 
 function assumptionsOf(
   { deployment, dataset }: Scenario,
-  isPlaced: boolean,
+  hasHostGroups: boolean,
   variants: readonly Variant[],
-  isRead: boolean,
+  readsFromReplicas: boolean,
 ): string[] {
   const megabytes = Math.round((dataset.keys * dataset.valueBytes) / 1_000_000);
   const masters = deployment.redis.filter(({ config }) => config.replicaof === null).length;
   return [
-    ...(isPlaced
+    ...(hasHostGroups
       ? []
       : [
           'One server and one Sentinel share a machine; x-sentinelsim: { boxes: { a: [redis-master, redis-sentinel-1] } } in the compose file says it otherwise.',
@@ -135,31 +154,37 @@ function assumptionsOf(
     ...(variants.some(({ settings }) => settings.some(({ name }) => name === 'data'))
       ? []
       : [`There are ${thousands(megabytes)} MB of data: --vary data=5gb tries another size.`]),
-    `Variants are ranked by the time in which writes fail${isRead ? ' or no replica can be read' : ''}, and the time that lost writes were worth; all data gone counts as a day.`,
+    `Variants are ranked by the time in which writes fail${readsFromReplicas ? ' or no replica can be read' : ''}, and the time that lost writes were worth; all data gone counts as a day.`,
     'Where a cluster does not come back by itself, somebody mends it after 30 min.',
-    ...dumpsText(variants),
+    ...rdbAgeText(variants),
     ...(masters > 1 ? ['Only the first master is looked at.'] : []),
   ];
 }
 
-/** One deployment about which nothing is asked: what is worth trying in it. */
-function completed(asked: Question): { readonly question: Question; readonly because: readonly string[] } {
-  const { places, dimensions, named } = asked;
-  if (places.length !== 1 || dimensions.length + named.length > 0) return { question: asked, because: [] };
+/** Adds suggested settings to vary if the request has a single deployment and varies nothing. */
+function withSuggestions(request: Question): {
+  readonly request: Question;
+  readonly because: readonly string[];
+} {
+  const { places, dimensions, named } = request;
+  if (places.length !== 1 || dimensions.length + named.length > 0) return { request, because: [] };
   const { scenario } = prepare(places[0]!.path, places[0]!.reading);
-  const suggested = suggestedFor(scenario.deployment);
-  return { question: { ...asked, dimensions: suggested.dimensions }, because: suggested.because };
+  const suggestions = suggestedFor(scenario.deployment);
+  return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
 }
 
-/** Nothing can be learnt of a cluster that takes no writes to begin with. */
+/**
+ * Reports an error if the cluster accepts no writes even without a fault, because simulating faults would
+ * show nothing.
+ */
 export function reportSilent(
   { name, scenario }: Pick<Variant, 'name' | 'scenario'>,
   at: Position,
   problems: Problems,
 ): void {
-  const play = new Simulation(preparedFrom(scenario), 1);
-  play.runTo(0);
-  const [client] = play.document().clients;
+  const simulation = new Simulation(preparedFrom(scenario), 1);
+  simulation.runTo(0);
+  const [client] = simulation.document().clients;
   if (client === undefined || client.acked > 0) return;
   const found = Object.keys(client.refused).join(', ');
   addError(problems, at, `${name}: nobody can write, even before anything happens`, {
@@ -169,51 +194,58 @@ export function reportSilent(
   });
 }
 
-/** @throws InputError for what cannot be tried or required. */
-export function planStudy(wanted: Question, extent: Extent): Study {
-  const { question: asked, because } = completed(wanted);
+/** @throws InputError if a setting, fault or requirement is invalid. */
+export function planStudy(original: Question, options: Extent): Study {
+  const { request, because } = withSuggestions(original);
   const problems: Problems = [];
-  const prepared = asked.places.map(({ path, reading }) => prepare(path, reading));
-  const bases = prepared.map((each) => baseOf(each, asked.application));
-  const names = namesOf(asked.places);
+  const prepared = request.places.map(({ path, reading }) => prepare(path, reading));
+  const bases = prepared.map((each) => baseOf(each, request.application));
+  const names = deploymentNames(request.places);
   const [first] = bases;
-  const isGrid = asked.dimensions.length > 0 || asked.named.length === 0;
-  const grid = bases.flatMap((base, place) =>
-    combinations(isGrid ? asked.dimensions : []).map((wishes) => {
-      const own = names[place]!;
-      const choices = wishes.filter((wish) =>
-        asked.dimensions.some((all) => all.length > 1 && all.includes(wish)),
+  const isGrid = request.dimensions.length > 0 || request.named.length === 0;
+  const grid = bases.flatMap((base, index) =>
+    combinations(isGrid ? request.dimensions : []).map((settings) => {
+      const deploymentName = names[index]!;
+      const choices = settings.filter((setting) =>
+        request.dimensions.some((all) => all.length > 1 && all.includes(setting)),
       );
-      const chosen =
+      const choiceName =
         choices.length === 0 ? null : nameOf(choices.map(({ name, value }) => settingOf(name, value)));
-      const variant = variantOf(base, wishes, wishes.length === 0 ? (own ?? 'as it is') : chosen, problems);
-      if (own === null) return variant;
-      const name = wishes.length === 0 ? own : `${own}: ${variant.name}`;
-      return { ...variant, name, isCurrent: variant.isCurrent && place === 0 };
+      const variant = variantOf(
+        base,
+        settings,
+        settings.length === 0 ? (deploymentName ?? 'as it is') : choiceName,
+        problems,
+      );
+      if (deploymentName === null) return variant;
+      const name = settings.length === 0 ? deploymentName : `${deploymentName}: ${variant.name}`;
+      return { ...variant, name, isCurrent: variant.isCurrent && index === 0 };
     }),
   );
-  const named = asked.named.map(({ name, wishes, place }) => {
-    const base = place === null ? first! : baseOf(prepare(place.path, place.reading), asked.application);
+  const namedVariants = request.named.map(({ name, wishes, place }) => {
+    const base = place === null ? first! : baseOf(prepare(place.path, place.reading), request.application);
     const variant = variantOf(base, wishes, name, problems);
     return { ...variant, isCurrent: variant.isCurrent && place === null };
   });
   throwErrors(problems);
-  const variants = [...(isGrid ? grid : []), ...named];
+  const variants = [...(isGrid ? grid : []), ...namedVariants];
   for (const variant of variants) reportSilent(variant, startOf(variant.path), problems);
-  const faults = (asked.faults ?? PRESETS[DEFAULT_PRESET]!).map((fault) =>
+  const faults = (request.faults ?? PRESETS[DEFAULT_PRESET]!).map((fault) =>
     'scenario' in fault ? faultOf(fault, variants, problems) : fault,
   );
   throwErrors(problems);
   const { library, writeUs } = first!.scenario.clients[0]!;
   const { deployment } = first!.scenario;
-  const isRead = variants.some(({ settings }) => settings.some(({ name }) => FOR_READERS.includes(name)));
+  const isRead = variants.some(({ settings }) =>
+    settings.some(({ name }) => REPLICA_READ_SETTINGS.includes(name)),
+  );
   return {
-    question: questionOf(asked, variants),
-    deployment: `${deployment.name}: ${membersText(deployment)}`,
+    question: titleOf(request, variants),
+    deployment: `${deployment.name}: ${nodeCountsText(deployment)}`,
     variants,
-    isComparison: asked.places.length > 1,
+    isComparison: request.places.length > 1,
     faults,
-    requirements: requirementsOf(asked.require, first!.scenario),
+    requirements: requirementsOf(request.require, first!.scenario),
     isRead,
     application: {
       name: library?.like ?? 'an application with a time-out of 1 s',
@@ -221,6 +253,6 @@ export function planStudy(wanted: Question, extent: Extent): Study {
     },
     assumptions: [...because, ...assumptionsOf(first!.scenario, deployment.boxes.size > 0, variants, isRead)],
     notes: distinct(bases.flatMap(({ scenario }) => scenario.deployment.notes)),
-    ...extent,
+    ...options,
   };
 }

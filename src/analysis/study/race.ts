@@ -1,6 +1,7 @@
 /**
- * The race between variants: all meet the same faults with the same luck, and runs go where the decision still hangs. What is
- * played next follows from the results so far alone, never from how fast or in what order they came.
+ * Adaptive sampling for a study. All variants get the same faults with the same seeds, and further runs go
+ * where the ranking is still uncertain. The next jobs depend only on the results so far, never on their
+ * timing or order.
  */
 import { momentsOf, type Rounds } from './estimate.ts';
 import type { Job, JobResult } from './jobs.ts';
@@ -9,22 +10,22 @@ import { DOUBT, type Runner, runsOf, Standings } from './standings.ts';
 import { DEATH } from './trials.ts';
 import { jobOf, type Trial, trialText } from './work.ts';
 
-/** So many looks at the results share the doubt of an answer. */
-const LOOKS = 20;
-/** Before the first look at the results. */
-const FIRST_ROUNDS = 3;
-/** What happens several times a year decides most figures. */
-const FREQUENT = 5;
+/** The significance level is divided among this many interim analyses. */
+const INTERIM_ANALYSES = 20;
+/** Rounds per fault case before the first interim analysis. */
+const INITIAL_ROUNDS = 3;
+/** Faults with at least this yearly rate dominate most figures, so they start with more rounds. */
+const FREQUENT_PER_YEAR = 5;
 const FREQUENT_ROUNDS = 12;
-/** Of what no variant can help. */
-const APART_ROUNDS = 2;
-const FIRST_DEATHS = 16;
-/** An upper bound of the 99th percentile needs 368 values. */
-const DEATHS_FOR_P99 = 184;
-/** Runs of a job: some 100 ms of work. */
-const JOB_RUNS = 16;
+/** Rounds for faults that affect all variants equally. */
+const EXCLUDED_FAULT_ROUNDS = 2;
+const INITIAL_CRASH_ROUNDS = 16;
+/** An upper bound for the 99th percentile needs 368 values, which is 184 rounds of two runs. */
+const CRASH_ROUNDS_FOR_P99 = 184;
+/** Runs per job: about 100 ms of work. */
+const RUNS_PER_JOB = 16;
 
-interface Planned {
+interface PlannedJob {
   readonly job: Job;
   readonly runner: Runner;
   readonly trial: number;
@@ -32,139 +33,182 @@ interface Planned {
 
 export class AdaptiveSampler extends Standings {
   isFirm = false;
-  #looks = 0;
+  #batches = 0;
 
-  /** The jobs until the next look at the results; none when the answer is firm or the runs are spent. */
-  next(): readonly Planned[] {
+  /**
+   * The jobs to run before the next interim analysis. Empty if the result is conclusive or the run limit is
+   * reached.
+   */
+  next(): readonly PlannedJob[] {
     const { isFixed = false } = this.study;
-    if (this.#looks++ === 0)
-      return this.runners.flatMap((runner) => (isFixed ? this.#all(runner) : this.#first(runner)));
-    this.#dropBeaten();
+    if (this.#batches++ === 0)
+      return this.runners.flatMap((candidate) =>
+        isFixed ? this.#fixedJobs(candidate) : this.#initialJobs(candidate),
+      );
+    this.#eliminateWorseVariants();
     const active = this.runners.filter(({ isOut }) => !isOut);
-    const leader = this.leader;
-    const isOpen = active.some((runner) => this.judgements(runner).some(({ verdict }) => verdict === 'open'));
-    this.isFirm = !isOpen && active.length <= 1 && (this.runners.length > 1 || this.isSharp(active[0]!));
-    const left = this.study.runs - Math.max(...active.map(runsOf));
-    if (this.isFirm || isFixed || left <= 0 || active.length === 0) return [];
-    const spent = Math.min(left, Math.max(64, Math.ceil(this.study.runs / 6)));
-    const rounds = this.#allocated(leader ?? active[0]!, active, spent, isOpen);
-    return active.flatMap((runner) => rounds.flatMap((count, trial) => this.#jobs(runner, trial, count)));
-  }
-
-  #first(runner: Runner): Planned[] {
-    return this.trials.flatMap((trial, place) => this.#jobs(runner, place, this.#firstRounds(trial)));
-  }
-
-  #firstRounds(trial: Trial): number {
-    if (trial === DEATH) return this.#firstDeaths;
-    if (!this.isCompared(trial)) return APART_ROUNDS;
-    const { perYear = 0 } = this.study.faults.find(({ name }) => name === trial.name) ?? {};
-    return perYear >= FREQUENT ? FREQUENT_ROUNDS : FIRST_ROUNDS;
-  }
-
-  /** As the first round goes, and the other runs by how often a fault happens: no result is needed to tell what is played. */
-  #all(runner: Runner): Planned[] {
-    const most = (of: (runner: Runner, place: number) => number) =>
-      this.trials.map((_, place) => Math.max(...this.runners.map((each) => of(each, place))));
-    const widths = most(({ samples }, place) => samples[place]?.width ?? 1);
-    const rates = most(({ rates }, place) => (this.isCompared(this.trials[place]!) ? rates[place]! : 0));
-    const first = this.trials.map((trial) => this.#firstRounds(trial));
-    const left = Math.max(
-      0,
-      this.study.runs - first.reduce((sum, each, place) => sum + each * widths[place]!, 0),
+    const best = this.leader;
+    const isUndecided = active.some((candidate) =>
+      this.judgements(candidate).some(({ verdict }) => verdict === 'open'),
     );
-    const forDeaths = this.study.requirements.some(({ isYearly }) => !isYearly) ? left / 2 : 0;
-    const more = shares(rates.map(Math.sqrt), widths, left - forDeaths);
-    return this.trials.flatMap((trial, place) =>
+    this.isFirm = !isUndecided && active.length <= 1 && (this.runners.length > 1 || this.isSharp(active[0]!));
+    const remainingRuns = this.study.runs - Math.max(...active.map(runsOf));
+    if (this.isFirm || isFixed || remainingRuns <= 0 || active.length === 0) return [];
+    const batchRuns = Math.min(remainingRuns, Math.max(64, Math.ceil(this.study.runs / 6)));
+    const rounds = this.#allocateRounds(best ?? active[0]!, active, batchRuns, isUndecided);
+    return active.flatMap((candidate) =>
+      rounds.flatMap((count, caseIndex) => this.#jobs(candidate, caseIndex, count)),
+    );
+  }
+
+  #initialJobs(candidate: Runner): PlannedJob[] {
+    return this.trials.flatMap((faultCase, index) =>
+      this.#jobs(candidate, index, this.#initialRounds(faultCase)),
+    );
+  }
+
+  #initialRounds(faultCase: Trial): number {
+    if (faultCase === DEATH) return this.#initialCrashRounds;
+    if (!this.isCompared(faultCase)) return EXCLUDED_FAULT_ROUNDS;
+    const { perYear = 0 } = this.study.faults.find(({ name }) => name === faultCase.name) ?? {};
+    return perYear >= FREQUENT_PER_YEAR ? FREQUENT_ROUNDS : INITIAL_ROUNDS;
+  }
+
+  /**
+   * Plans all jobs up front, without using any result: the initial rounds, then the remaining runs by fault
+   * rate.
+   */
+  #fixedJobs(candidate: Runner): PlannedJob[] {
+    const maxPerCase = (getValue: (candidate: Runner, index: number) => number) =>
+      this.trials.map((_, index) => Math.max(...this.runners.map((each) => getValue(each, index))));
+    const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.width ?? 1);
+    const rates = maxPerCase(({ rates }, index) =>
+      this.isCompared(this.trials[index]!) ? rates[index]! : 0,
+    );
+    const initial = this.trials.map((faultCase) => this.#initialRounds(faultCase));
+    const remainingRuns = Math.max(
+      0,
+      this.study.runs - initial.reduce((sum, each, index) => sum + each * roundSizes[index]!, 0),
+    );
+    const crashRuns = this.study.requirements.some(({ isYearly }) => !isYearly) ? remainingRuns / 2 : 0;
+    const extra = neymanAllocation(rates.map(Math.sqrt), roundSizes, remainingRuns - crashRuns);
+    return this.trials.flatMap((faultCase, index) =>
       this.#jobs(
-        runner,
-        place,
-        first[place]! + Math.floor(trial === DEATH ? forDeaths / widths[place]! : more[place]!),
+        candidate,
+        index,
+        initial[index]! + Math.floor(faultCase === DEATH ? crashRuns / roundSizes[index]! : extra[index]!),
       ),
     );
   }
 
-  get #firstDeaths(): number {
+  get #initialCrashRounds(): number {
     const { requirements, runs } = this.study;
-    const isRanked = requirements.some(({ percentile, isYearly }) => percentile !== null && !isYearly);
-    return isRanked && runs > 2 * DEATHS_FOR_P99 ? DEATHS_FOR_P99 : FIRST_DEATHS;
+    const hasPercentile = requirements.some(({ percentile, isYearly }) => percentile !== null && !isYearly);
+    return hasPercentile && runs > 2 * CRASH_ROUNDS_FOR_P99 ? CRASH_ROUNDS_FOR_P99 : INITIAL_CRASH_ROUNDS;
   }
 
-  #jobs(runner: Runner, trial: number, rounds: number): Planned[] {
-    const sample = runner.samples[trial];
+  #jobs(candidate: Runner, caseIndex: number, rounds: number): PlannedJob[] {
+    const sample = candidate.samples[caseIndex];
     if (sample == null || rounds === 0) return [];
     const { width, runs } = sample;
-    const most = Math.max(1, Math.floor(JOB_RUNS / width));
-    const jobs: Planned[] = [];
-    for (let done = 0; done < rounds; done += most) {
-      const count = width * Math.min(most, rounds - done);
-      const work = { cluster: runner.cluster, fault: trialText(this.trials[trial]!), seed: this.study.seed };
-      const job = jobOf({ ...work, first: runs + done * width, count }, this.study.build);
-      jobs.push({ job, runner, trial });
+    const maxRoundsPerJob = Math.max(1, Math.floor(RUNS_PER_JOB / width));
+    const jobs: PlannedJob[] = [];
+    for (let done = 0; done < rounds; done += maxRoundsPerJob) {
+      const count = width * Math.min(maxRoundsPerJob, rounds - done);
+      const fields = {
+        cluster: candidate.cluster,
+        fault: trialText(this.trials[caseIndex]!),
+        seed: this.study.seed,
+      };
+      const job = jobOf({ ...fields, first: runs + done * width, count }, this.study.build);
+      jobs.push({ job, runner: candidate, trial: caseIndex });
     }
     return jobs;
   }
 
-  /** Results of the planned jobs, by their keys; of a sample that misses one, what comes after it does not count. */
-  take(planned: readonly Planned[], results: ReadonlyMap<string, JobResult>): void {
-    const broken = new Set<Sample>();
+  /**
+   * Adds the results of the planned jobs, looked up by job key. If a result is missing, later results of the
+   * same sample are ignored.
+   */
+  take(planned: readonly PlannedJob[], results: ReadonlyMap<string, JobResult>): void {
+    const incomplete = new Set<Sample>();
     for (const { job, runner, trial } of planned) {
       const sample = runner.samples[trial]!;
       const result = results.get(job.key);
-      if (result === undefined) broken.add(sample);
-      else if (!broken.has(sample)) sample.add(result.outcomes);
+      if (result === undefined) incomplete.add(sample);
+      else if (!incomplete.has(sample)) sample.add(result.outcomes);
     }
   }
 
-  #dropBeaten(): void {
-    const leader = this.leader;
-    if (leader === null) return;
-    const doubt = DOUBT / LOOKS / this.runners.length;
-    for (const runner of this.runners) {
-      if (runner === leader || runner.isOut) continue;
-      const isMissing = this.judgements(runner).some(({ verdict }) => verdict === 'missed');
-      const { low } = this.difference(runner, leader, 'price', doubt);
-      runner.isOut = isMissing || low > 0 || this.isAlike(leader, runner);
+  #eliminateWorseVariants(): void {
+    const best = this.leader;
+    if (best === null) return;
+    const alpha = DOUBT / INTERIM_ANALYSES / this.runners.length;
+    for (const candidate of this.runners) {
+      if (candidate === best || candidate.isOut) continue;
+      const missesRequirement = this.judgements(candidate).some(({ verdict }) => verdict === 'missed');
+      const { low } = this.difference(candidate, best, 'price', alpha);
+      candidate.isOut = missesRequirement || low > 0 || this.isAlike(best, candidate);
     }
   }
 
-  #weighed({ samples, rates }: Runner): Rounds[] {
-    return this.trials.map((trial, place) =>
-      this.isCompared(trial) ? (samples[place]?.rounds.price ?? []).map((each) => rates[place]! * each) : [],
+  #weightedCosts({ samples, rates }: Runner): Rounds[] {
+    return this.trials.map((faultCase, index) =>
+      this.isCompared(faultCase)
+        ? (samples[index]?.rounds.price ?? []).map((each) => rates[index]! * each)
+        : [],
     );
   }
 
-  /** Rounds of each trial: most for what makes the difference uncertain, some for what has not shown itself yet. */
-  #allocated(leader: Runner, active: readonly Runner[], runs: number, isOpen: boolean): number[] {
-    const rivals = active.filter((runner) => runner !== leader);
+  /**
+   * The number of further rounds per fault case: 70 % by contribution to the uncertainty, and 30 % by fault
+   * rate, to find effects that were not observed yet. While a requirement is undecided, half of the runs go
+   * to the permanent master crash first.
+   */
+  #allocateRounds(best: Runner, active: readonly Runner[], runs: number, isUndecided: boolean): number[] {
+    const others = active.filter((candidate) => candidate !== best);
     const parts =
-      rivals.length === 0
-        ? [this.#weighed(leader)]
-        : rivals.map((rival) => this.differences(rival, leader, 'price'));
-    const spreads = this.trials.map((_, place) =>
-      Math.max(0, ...parts.map((each) => spreadOf(each[place]!))),
+      others.length === 0
+        ? [this.#weightedCosts(best)]
+        : others.map((other) => this.differences(other, best, 'price'));
+    const deviations = this.trials.map((_, index) =>
+      Math.max(0, ...parts.map((each) => standardDeviation(each[index]!))),
     );
-    const widths = this.trials.map((_, place) => leader.samples[place]?.width ?? 1);
-    const rates = this.trials.map((trial, place) => (this.isCompared(trial) ? leader.rates[place]! : 0));
-    const forDeaths = isOpen ? Math.floor(runs / 2) : 0;
-    const byDoubt = shares(spreads, widths, (runs - forDeaths) * 0.7);
-    const byRate = shares(rates.map(Math.sqrt), widths, (runs - forDeaths) * 0.3);
-    return this.trials.map((trial, place) =>
-      Math.round(trial === DEATH ? forDeaths / widths[place]! : byDoubt[place]! + byRate[place]!),
+    const roundSizes = this.trials.map((_, index) => best.samples[index]?.width ?? 1);
+    const rates = this.trials.map((faultCase, index) =>
+      this.isCompared(faultCase) ? best.rates[index]! : 0,
+    );
+    const crashRuns = isUndecided ? Math.floor(runs / 2) : 0;
+    const byUncertainty = neymanAllocation(deviations, roundSizes, (runs - crashRuns) * 0.7);
+    const byRate = neymanAllocation(rates.map(Math.sqrt), roundSizes, (runs - crashRuns) * 0.3);
+    return this.trials.map((faultCase, index) =>
+      Math.round(
+        faultCase === DEATH ? crashRuns / roundSizes[index]! : byUncertainty[index]! + byRate[index]!,
+      ),
     );
   }
 }
 
-/** Of single rounds, not of their mean. */
-function spreadOf(rounds: Rounds): number {
+/** The standard deviation of single rounds, not of their mean. */
+function standardDeviation(rounds: Rounds): number {
   const { variance, count } = momentsOf(rounds);
   return Math.sqrt(variance * count);
 }
 
-/** Rounds for so many runs, by Neyman: as the spread, and less of what takes more runs a round. */
-function shares(spreads: readonly number[], widths: readonly number[], runs: number): number[] {
-  const total = spreads.reduce((sum, spread, place) => sum + spread * Math.sqrt(widths[place]!), 0);
-  return spreads.map((spread, place) =>
-    total === 0 ? 0 : (runs * spread) / Math.sqrt(widths[place]!) / total,
+/**
+ * Neyman allocation of `runs`: rounds proportional to the standard deviation, and fewer where a round takes
+ * more runs.
+ */
+function neymanAllocation(
+  deviations: readonly number[],
+  roundSizes: readonly number[],
+  runs: number,
+): number[] {
+  const total = deviations.reduce(
+    (sum, deviation, index) => sum + deviation * Math.sqrt(roundSizes[index]!),
+    0,
+  );
+  return deviations.map((deviation, index) =>
+    total === 0 ? 0 : (runs * deviation) / Math.sqrt(roundSizes[index]!) / total,
   );
 }

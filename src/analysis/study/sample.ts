@@ -1,14 +1,17 @@
-/** What was played of one variant under one trial. */
+/** The accumulated outcomes of one variant under one fault case. */
 
 import { weightsOf } from '../../experiment/faults/lengths.ts';
 import type { Outcome, YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Trial } from './work.ts';
 
-/** `emptied`: how often all data was gone. `price`: writes that failed or were lost, as the time they are worth. */
+/**
+ * `emptied`: total data losses. `price`: the ranking cost in ms, which is write downtime plus lost writes
+ * converted to time.
+ */
 export type Measure = YearFigure | 'emptied' | 'price';
 
-/** All data gone is as bad as a day without writes. */
-const EMPTIED_MS = 86_400_000;
+/** A total data loss costs as much as one day of write downtime. */
+const DATA_LOSS_COST_MS = 86_400_000;
 
 export const YEAR_FIGURES: readonly YearFigure[] = [
   'withoutWrites',
@@ -25,14 +28,20 @@ export interface Worst {
   readonly outcome: Outcome;
 }
 
-/** What a variant's application does. */
+/** The workload of a variant's client. */
 export interface Pace {
   readonly writeMs: number;
-  /** Somebody reads from replicas, too: the time without them counts as that without writes. */
+  /**
+   * True if clients also read from replicas. Time without a readable replica then costs as much as write
+   * downtime.
+   */
   readonly isRead: boolean;
 }
 
-/** Runs come in rounds: one from each part of the fault's lengths, weighed to be worth one fault. */
+/**
+ * Runs are grouped in rounds. A round has one run per duration stratum, weighted so that it represents one
+ * occurrence of the fault.
+ */
 export class Sample {
   readonly rounds: Readonly<Record<Measure, number[]>> = {
     withoutWrites: [],
@@ -43,28 +52,31 @@ export class Sample {
     emptied: [],
     price: [],
   };
-  /** Of all runs with lengths of one part. */
+  /** Unweighted sums over all runs, per metric and duration stratum. */
   readonly #sums: Readonly<Record<Measure, number[]>>;
-  /** In the order of the runs. */
+  /**
+   * `downtimes`, `failovers` and `lostWrites` have one value per run, in run order. They are filled only if
+   * `keepsRunValues` is set.
+   */
   readonly downtimes: number[] = [];
   readonly failovers: (number | null)[] = [];
   readonly losses: number[] = [];
   stuck = 0;
   worst: Worst | null = null;
   readonly #weights: readonly number[];
-  readonly #pace: Pace;
-  readonly #isKept: boolean;
+  readonly #load: Pace;
+  readonly #keepsRunValues: boolean;
 
-  constructor(trial: Trial, pace: Pace, isKept: boolean) {
-    this.#weights = weightsOf(trial.length);
-    this.#sums = Object.fromEntries(
-      MEASURES.map((measure) => [measure, this.#weights.map(() => 0)]),
-    ) as Record<Measure, number[]>;
-    this.#pace = pace;
-    this.#isKept = isKept;
+  constructor(faultCase: Trial, load: Pace, keepsRunValues: boolean) {
+    this.#weights = weightsOf(faultCase.length);
+    this.#sums = Object.fromEntries(MEASURES.map((metric) => [metric, this.#weights.map(() => 0)])) as Record<
+      Measure,
+      number[]
+    >;
+    this.#load = load;
+    this.#keepsRunValues = keepsRunValues;
   }
 
-  /** Runs of a round. */
   get width(): number {
     return this.#weights.length;
   }
@@ -74,29 +86,30 @@ export class Sample {
   }
 
   /**
-   * Few rounds may never have shown what a fault of some length can do, as a stall that just outlasts down-after. Neighbouring lengths
-   * tell what that is: each part counts half a round more as either of them, as a variance of the mean.
+   * Extra variance of the mean for effects that a few rounds may have missed, such as a pause that barely
+   * outlasts down-after-milliseconds. It is estimated from the neighboring duration strata: each stratum
+   * counts an extra half round with the mean of each neighbor.
    */
-  hidden(measure: Measure): number {
+  hidden(metric: Measure): number {
     const count = this.rounds.price.length;
-    const means = this.#sums[measure].map((sum) => sum / count);
-    const steps = means.map((mean, place) => {
-      const [shorter = mean, longer = mean] = [means[place - 1], means[place + 1]];
-      return (this.#weights[place]! * Math.hypot(shorter - mean, longer - mean)) ** 2 / 2;
+    const means = this.#sums[metric].map((sum) => sum / count);
+    const steps = means.map((mean, index) => {
+      const [shorter = mean, longer = mean] = [means[index - 1], means[index + 1]];
+      return (this.#weights[index]! * Math.hypot(shorter - mean, longer - mean)) ** 2 / 2;
     });
     return count === 0 ? 0 : steps.reduce((sum, step) => sum + step, 0) / count ** 2;
   }
 
-  /** Whole rounds, in order. */
+  /** Adds outcomes, which must form complete rounds in run order. */
   add(outcomes: readonly Outcome[]): void {
-    for (let place = 0; place < outcomes.length; place += this.width)
-      this.#addRound(outcomes.slice(place, place + this.width));
+    for (let index = 0; index < outcomes.length; index += this.width)
+      this.#addRound(outcomes.slice(index, index + this.width));
   }
 
-  #priceOf({ withoutWrites, withoutReplicas, lost, isEmptied }: Outcome): number {
-    const { writeMs, isRead } = this.#pace;
-    const unread = isRead ? withoutReplicas : 0;
-    return withoutWrites + unread + lost * writeMs + (isEmptied ? EMPTIED_MS : 0);
+  #costOf({ withoutWrites, withoutReplicas, lost, isEmptied }: Outcome): number {
+    const { writeMs, isRead } = this.#load;
+    const readDowntimeMs = isRead ? withoutReplicas : 0;
+    return withoutWrites + readDowntimeMs + lost * writeMs + (isEmptied ? DATA_LOSS_COST_MS : 0);
   }
 
   #addRound(outcomes: readonly Outcome[]): void {
@@ -110,25 +123,25 @@ export class Sample {
       emptied: 0,
       price: 0,
     };
-    for (const [place, outcome] of outcomes.entries()) {
-      const weight = this.#weights[place]!;
-      const price = this.#priceOf(outcome);
+    for (const [index, outcome] of outcomes.entries()) {
+      const weight = this.#weights[index]!;
+      const price = this.#costOf(outcome);
       const values: Readonly<Record<Measure, number>> = {
         ...outcome,
         emptied: outcome.isEmptied ? 1 : 0,
         price,
       };
-      for (const measure of MEASURES) {
-        sums[measure] += weight * values[measure];
-        this.#sums[measure][place]! += values[measure];
+      for (const metric of MEASURES) {
+        sums[metric] += weight * values[metric];
+        this.#sums[metric][index]! += values[metric];
       }
       if (outcome.isStuck) this.stuck++;
-      if (price > (this.worst?.price ?? 0)) this.worst = { run: first + place, price, outcome };
-      if (!this.#isKept) continue;
+      if (price > (this.worst?.price ?? 0)) this.worst = { run: first + index, price, outcome };
+      if (!this.#keepsRunValues) continue;
       this.downtimes.push(outcome.downtime);
       this.failovers.push(outcome.failover);
       this.losses.push(outcome.lost);
     }
-    for (const measure of MEASURES) this.rounds[measure].push(sums[measure]);
+    for (const metric of MEASURES) this.rounds[metric].push(sums[metric]);
   }
 }

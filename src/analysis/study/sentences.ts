@@ -1,4 +1,7 @@
-/** The answer in words: what to set, what it costs, what decides, and what would turn it. */
+/**
+ * The text summary of a study: the recommendation, its cost, the deciding requirement and the sensitivity to
+ * fault rates.
+ */
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { list } from '../../util/text/numbers.ts';
@@ -7,84 +10,92 @@ import type { Answer, Estimate, StudySetting } from './answer.ts';
 import type { Runner, Standings } from './standings.ts';
 import type { Variant } from './study.ts';
 
-type Words = Pick<Answer, 'sentences' | 'decides' | 'turns'>;
+type Summary = Pick<Answer, 'sentences' | 'decides' | 'turns'>;
 
-/** `down-after-milliseconds at 5 s`. */
-function settingsText(settings: readonly StudySetting[], link: string): string {
-  return list(settings.map(({ name, text }) => `${name} ${link} ${text}`));
+/** Formats settings, e.g. `down-after-milliseconds at 5 s`. */
+function settingsText(settings: readonly StudySetting[], preposition: string): string {
+  return list(settings.map(({ name, text }) => `${name} ${preposition} ${text}`));
 }
 
-/** What all variants have in common is a condition, no choice. */
-function chosenOf({ settings }: Variant, variants: readonly Variant[]): readonly StudySetting[] {
+/** The settings of a variant, without those that all variants share. */
+function distinguishingSettings(
+  { settings }: Variant,
+  variants: readonly Variant[],
+): readonly StudySetting[] {
   const isShared = ({ name, value }: StudySetting) =>
     variants.every((other) => other.settings.some((each) => each.name === name && each.value === value));
   return settings.filter((setting) => !isShared(setting));
 }
 
-function choiceText({ study }: Standings, { variant }: Runner): string {
+function recommendationText({ study }: Standings, { variant }: Runner): string {
   const { name, isCurrent } = variant;
   if (study.variants.length === 1) return 'This is what a year costs.';
-  const settings = chosenOf(variant, study.variants);
+  const settings = distinguishingSettings(variant, study.variants);
   if (settings.length === 0) return isCurrent ? `Keep what you have (${name}).` : `Take ${name}.`;
   return isCurrent ? `Keep ${settingsText(settings, 'at')}.` : `Set ${settingsText(settings, 'to')}.`;
 }
 
-function rareText({ value, high }: Estimate, what: string): string {
+function yearlyCountText({ value, high }: Estimate, what: string): string {
   if (value > 0) return `${yearlyCount(value)} ${what}`;
   return high === null || high <= 0 ? `no ${what}` : `fewer than ${yearlyCount(high)} ${what}`;
 }
 
-function emptiedText({ value }: Estimate): string[] {
+function dataLossText({ value }: Estimate): string[] {
   return value > 0 ? [`all data gone ${yearlyCount(value)} times`] : [];
 }
 
-function costText(standings: Standings, runner: Runner): string {
+function costText(stats: Standings, candidate: Runner): string {
   const [withoutWrites, needless, lost] = (['withoutWrites', 'needless', 'lost'] as const).map((figure) =>
-    standings.yearly(runner, figure),
+    stats.yearly(candidate, figure),
   );
-  const unread = standings.study.isRead
-    ? ` and finds no replica to read for ${yearlySpan(standings.yearly(runner, 'withoutReplicas').value)}`
+  const readDowntime = stats.study.isRead
+    ? ` and finds no replica to read for ${yearlySpan(stats.yearly(candidate, 'withoutReplicas').value)}`
     : '';
-  const cannot = `cannot write for ${yearlySpan(withoutWrites!.value)}${unread}`;
-  return `In a year your application ${cannot}, with ${list([
-    rareText(needless!, 'needless failovers'),
-    rareText(lost!, 'acknowledged writes lost'),
-    ...emptiedText(standings.yearly(runner, 'emptied')),
+  const writeDowntime = `cannot write for ${yearlySpan(withoutWrites!.value)}${readDowntime}`;
+  return `In a year your application ${writeDowntime}, with ${list([
+    yearlyCountText(needless!, 'needless failovers'),
+    yearlyCountText(lost!, 'acknowledged writes lost'),
+    ...dataLossText(stats.yearly(candidate, 'emptied')),
   ])}.`;
 }
 
-/** What the figures of a year leave out. */
-function apartText(standings: Standings, runner: Runner): string[] {
-  const { value } = standings.yearly(runner, 'withoutWrites', (trial) => !standings.isCompared(trial));
+/** States the downtime from faults that are excluded from the yearly figures. */
+function excludedFaultsText(stats: Standings, candidate: Runner): string[] {
+  const { value } = stats.yearly(candidate, 'withoutWrites', (faultCase) => !stats.isCompared(faultCase));
   return value < 1000 ? [] : [`Faults that no choice helps against add ${yearlySpan(value)}.`];
 }
 
-/** Another variant is told only where it makes a difference. */
-function otherText(standings: Standings, leader: Runner): string[] {
-  const asked = standings.runners.find(({ variant }) => variant.isCurrent && variant !== leader.variant);
-  if (asked === undefined) return [];
-  const now = standings.yearly(asked, 'withoutWrites').value;
-  const lost = standings.yearly(asked, 'lost').value;
-  return [`As it is now (${asked.variant.name}) that is ${yearlySpan(now)} and ${yearlyCount(lost)} lost.`];
+/** States the cost of the current configuration, unless that is the recommended variant. */
+function currentCostText(stats: Standings, best: Runner): string[] {
+  const current = stats.runners.find(({ variant }) => variant.isCurrent && variant !== best.variant);
+  if (current === undefined) return [];
+  const downtimeMs = stats.yearly(current, 'withoutWrites').value;
+  const lost = stats.yearly(current, 'lost').value;
+  return [
+    `As it is now (${current.variant.name}) that is ${yearlySpan(downtimeMs)} and ${yearlyCount(lost)} lost.`,
+  ];
 }
 
-function endText({ study }: Standings, end: Answer['end']): string[] {
+function inconclusiveText({ study }: Standings, end: Answer['end']): string[] {
   if (end === 'firm' || end === 'underway' || study.variants.length === 1) return [];
-  const spent = end === 'stopped' ? 'It was stopped early' : 'The runs were spent first';
-  return [`This is not certain yet. ${spent}: --runs ${4 * study.runs} tells more.`];
+  const reason = end === 'stopped' ? 'It was stopped early' : 'The runs were spent first';
+  return [`This is not certain yet. ${reason}: --runs ${4 * study.runs} tells more.`];
 }
 
-interface Miss {
+interface Shortfall {
   readonly runner: Runner;
   readonly texts: readonly string[];
-  /** How many times the limit the worst of them is. */
+  /** The largest ratio of observed value to limit among the missed requirements. */
   readonly factor: number;
 }
 
-/** A failover that never came has no length. */
-function missOf(standings: Standings, runner: Runner): Miss {
-  const missed = standings.judgements(runner).flatMap(({ verdict, observed }, place) => {
-    const { text, expectation } = standings.study.requirements[place]!;
+/**
+ * Describes by how much a variant misses its requirements. A failover that never happened misses
+ * "altogether".
+ */
+function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
+  const missed = stats.judgements(candidate).flatMap(({ verdict, observed }, index) => {
+    const { text, expectation } = stats.study.requirements[index]!;
     return verdict === 'missed'
       ? [{ text, kind: expectation.kind, limit: limitOf(expectation)!, value: observed!.value }]
       : [];
@@ -94,121 +105,129 @@ function missOf(standings: Standings, runner: Runner): Miss {
     const excess = isCount ? yearlyCount(value - limit) : yearlySpan(value - limit);
     return `“${text}” ${value === Number.MAX_VALUE ? 'altogether' : `by ${excess}`}`;
   });
-  return { runner, texts, factor: Math.max(...missed.map(({ limit, value }) => value / Math.max(1, limit))) };
+  return {
+    runner: candidate,
+    texts,
+    factor: Math.max(...missed.map(({ limit, value }) => value / Math.max(1, limit))),
+  };
 }
 
-function failureText(standings: Standings): string[] {
-  const misses = standings.runners.map((runner) => missOf(standings, runner));
-  const closest = misses.reduce((a, b) => (b.factor < a.factor ? b : a));
+function unmetRequirementsText(stats: Standings): string[] {
+  const shortfalls = stats.runners.map((candidate) => shortfallOf(stats, candidate));
+  const closest = shortfalls.reduce((a, b) => (b.factor < a.factor ? b : a));
   const by = list(closest.texts);
-  if (misses.length === 1) return [`It misses ${by}.`];
-  const what = standings.study.requirements.length === 1 ? 'what is required' : 'all that is required';
+  if (shortfalls.length === 1) return [`It misses ${by}.`];
+  const what = stats.study.requirements.length === 1 ? 'what is required' : 'all that is required';
   return [`No variant meets ${what}.`, `${closest.runner.variant.name} comes closest: it misses ${by}.`];
 }
 
-/** The requirement that keeps a cheaper variant from being taken. */
-function decidingRequirement(standings: Standings, leader: Runner): string | null {
-  const price = standings.yearly(leader, 'price').value;
-  const cheaper = standings.runners.filter((runner) => standings.yearly(runner, 'price').value < price);
-  for (const runner of cheaper) {
-    const place = standings.judgements(runner).findIndex(({ verdict }) => verdict === 'missed');
-    if (place >= 0) return standings.study.requirements[place]!.text;
+/** The requirement that rules out a cheaper variant. Null if there is none. */
+function decidingRequirement(stats: Standings, best: Runner): string | null {
+  const price = stats.yearly(best, 'price').value;
+  const cheaper = stats.runners.filter((candidate) => stats.yearly(candidate, 'price').value < price);
+  for (const candidate of cheaper) {
+    const index = stats.judgements(candidate).findIndex(({ verdict }) => verdict === 'missed');
+    if (index >= 0) return stats.study.requirements[index]!.text;
   }
   return null;
 }
 
-const MOST_TURNED = 10;
+const MAX_RATE_FACTOR = 10;
 
-interface Turn {
+interface TippingPoint {
   readonly fault: string;
   readonly factor: number;
   readonly other: string;
 }
 
-/** The rate that would have to be the least wrong for another variant to be better. */
-function nearestTurn(standings: Standings, leader: Runner): Turn | null {
-  let nearest: Turn | null = null;
-  for (const runner of standings.runners) {
-    const isAble = standings.judgements(runner).every(({ verdict }) => verdict !== 'missed');
-    if (runner === leader || !isAble) continue;
-    const whole = standings.difference(runner, leader, 'price').value;
-    for (const { name: fault, isApart } of standings.study.faults) {
+/**
+ * The fault whose rate needs the smallest relative change to make another variant better. Null if no change
+ * within a factor of ten does.
+ */
+function nearestTippingPoint(stats: Standings, best: Runner): TippingPoint | null {
+  let nearest: TippingPoint | null = null;
+  for (const candidate of stats.runners) {
+    const isEligible = stats.judgements(candidate).every(({ verdict }) => verdict !== 'missed');
+    if (candidate === best || !isEligible) continue;
+    const totalDifference = stats.difference(candidate, best, 'price').value;
+    for (const { name: fault, isApart } of stats.study.faults) {
       if (isApart) continue;
-      const part = standings.difference(
-        runner,
-        leader,
+      const faultDifference = stats.difference(
+        candidate,
+        best,
         'price',
         undefined,
-        (trial) => trial.name === fault,
+        (faultCase) => faultCase.name === fault,
       ).value;
-      const factor = 1 - whole / part;
-      if (!(factor > 1 / MOST_TURNED && factor < MOST_TURNED)) continue;
-      const isNearer = Math.abs(Math.log(factor)) < Math.abs(Math.log(nearest?.factor ?? MOST_TURNED));
-      if (isNearer) nearest = { fault, factor, other: runner.variant.name };
+      const factor = 1 - totalDifference / faultDifference;
+      if (!(factor > 1 / MAX_RATE_FACTOR && factor < MAX_RATE_FACTOR)) continue;
+      const isNearer = Math.abs(Math.log(factor)) < Math.abs(Math.log(nearest?.factor ?? MAX_RATE_FACTOR));
+      if (isNearer) nearest = { fault, factor, other: candidate.variant.name };
     }
   }
   return nearest;
 }
 
-function turnText(standings: Standings, leader: Runner): string | null {
-  const turn = nearestTurn(standings, leader);
-  if (turn === null) return null;
-  const { per, perYear, name } = standings.study.faults.find((fault) => fault.name === turn.fault)!;
+function sensitivityText(stats: Standings, best: Runner): string | null {
+  const tippingPoint = nearestTippingPoint(stats, best);
+  if (tippingPoint === null) return null;
+  const { per, perYear, name } = stats.study.faults.find((fault) => fault.name === tippingPoint.fault)!;
   const each = per === 'cluster' || per === 'master' ? '' : ` for each ${per}`;
-  const relation = turn.factor > 1 ? 'more' : 'less';
-  const [limit, assumed] = [turn.factor * perYear, perYear].map(yearlyCount);
+  const relation = tippingPoint.factor > 1 ? 'more' : 'less';
+  const [limit, assumed] = [tippingPoint.factor * perYear, perYear].map(yearlyCount);
   const rate =
     limit === assumed
       ? `a little ${relation} often than the assumed ${assumed} times a year${each}`
       : `${relation} often than ${limit} times a year${each} (assumed: ${assumed})`;
-  return `With “${name}” ${rate}, ${turn.other} would be better.`;
+  return `With “${name}” ${rate}, ${tippingPoint.other} would be better.`;
 }
 
-/** The fault from which most of the difference comes. */
-function whyText(standings: Standings, runner: Runner, first: Runner, isMore: boolean): string[] {
-  const parts = standings.study.faults
+/** Names the fault that contributes most to the difference between two variants. */
+function mainCauseText(stats: Standings, candidate: Runner, first: Runner, isWorse: boolean): string[] {
+  const parts = stats.study.faults
     .filter(({ isApart }) => !isApart)
     .map((fault) => {
-      const isIts = ({ name }: { readonly name: string }) => name === fault.name;
-      const { value } = standings.difference(runner, first, 'price', undefined, isIts);
-      return { fault, ms: isMore ? value : -value };
+      const isThisFault = ({ name }: { readonly name: string }) => name === fault.name;
+      const { value } = stats.difference(candidate, first, 'price', undefined, isThisFault);
+      return { fault, ms: isWorse ? value : -value };
     });
-  const most = parts.reduce((a, b) => (b.ms > a.ms ? b : a));
-  return most.ms > 0 ? [`Most of it comes from “${most.fault.name}”: ${most.fault.about}.`] : [];
+  const largest = parts.reduce((a, b) => (b.ms > a.ms ? b : a));
+  return largest.ms > 0 ? [`Most of it comes from “${largest.fault.name}”: ${largest.fault.about}.`] : [];
 }
 
-/** Another deployment against the first: what changes, by how much, why. */
-function comparisonText(standings: Standings, runner: Runner, first: Runner): string[] {
-  const [own, its] = [runner, first].map(({ variant }) => variant.name);
-  const price = standings.difference(runner, first, 'price');
-  const isSure = price.low > 0 || (price.high !== null && price.high < 0);
-  if (!isSure) return [`${own} makes no difference to ${its} that ${standings.runs} runs could show.`];
-  const isMore = price.value > 0;
-  const changed = (figure: YearFigure, text: (value: number) => string) => {
-    const { value } = standings.difference(runner, first, figure);
-    return `${text(standings.yearly(runner, figure).value)} (${value < 0 ? '−' : '+'}${text(Math.abs(value))})`;
+/** Compares a deployment with the first one: which is better, by how much, and because of which fault. */
+function comparisonText(stats: Standings, candidate: Runner, first: Runner): string[] {
+  const [name, firstName] = [candidate, first].map(({ variant }) => variant.name);
+  const price = stats.difference(candidate, first, 'price');
+  const isSignificant = price.low > 0 || (price.high !== null && price.high < 0);
+  if (!isSignificant)
+    return [`${name} makes no difference to ${firstName} that ${stats.runs} runs could show.`];
+  const isWorse = price.value > 0;
+  const changeText = (figure: YearFigure, text: (value: number) => string) => {
+    const { value } = stats.difference(candidate, first, figure);
+    return `${text(stats.yearly(candidate, figure).value)} (${value < 0 ? '−' : '+'}${text(Math.abs(value))})`;
   };
   return [
-    `${own} is ${isMore ? 'worse' : 'better'} than ${its}.`,
-    `In a year your application then cannot write for ${changed('withoutWrites', yearlySpan)}, with ${changed('needless', yearlyCount)} needless failovers and ${changed('lost', yearlyCount)} acknowledged writes lost.`,
-    ...whyText(standings, runner, first, isMore),
+    `${name} is ${isWorse ? 'worse' : 'better'} than ${firstName}.`,
+    `In a year your application then cannot write for ${changeText('withoutWrites', yearlySpan)}, with ${changeText('needless', yearlyCount)} needless failovers and ${changeText('lost', yearlyCount)} acknowledged writes lost.`,
+    ...mainCauseText(stats, candidate, first, isWorse),
   ];
 }
 
 const TOO_EARLY = 'It was stopped before every variant had met every fault: nothing can be said yet.';
 
-export function sentencesOf(standings: Standings, leader: Runner | null, end: Answer['end']): Words {
-  if (!standings.hasSeenAll) return { sentences: [TOO_EARLY], decides: null, turns: null };
-  if (leader === null) return { sentences: failureText(standings), decides: null, turns: null };
-  const [first, ...others] = standings.runners;
-  const choice = standings.study.isComparison
-    ? others.flatMap((runner) => comparisonText(standings, runner, first!))
+export function sentencesOf(stats: Standings, best: Runner | null, end: Answer['end']): Summary {
+  if (!stats.hasSeenAll) return { sentences: [TOO_EARLY], decides: null, turns: null };
+  if (best === null) return { sentences: unmetRequirementsText(stats), decides: null, turns: null };
+  const [first, ...others] = stats.runners;
+  const choice = stats.study.isComparison
+    ? others.flatMap((candidate) => comparisonText(stats, candidate, first!))
     : [
-        choiceText(standings, leader),
-        costText(standings, leader),
-        ...otherText(standings, leader),
-        ...apartText(standings, leader),
+        recommendationText(stats, best),
+        costText(stats, best),
+        ...currentCostText(stats, best),
+        ...excludedFaultsText(stats, best),
       ];
-  const sentences = [...choice, ...endText(standings, end)];
-  return { sentences, decides: decidingRequirement(standings, leader), turns: turnText(standings, leader) };
+  const sentences = [...choice, ...inconclusiveText(stats, end)];
+  return { sentences, decides: decidingRequirement(stats, best), turns: sensitivityText(stats, best) };
 }

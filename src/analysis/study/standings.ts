@@ -1,4 +1,7 @@
-/** How the variants of a study stand: what the results so far say of each, and of one less another. */
+/**
+ * The statistics of a study so far: yearly estimates for each variant, differences between variants, and the
+ * best variant.
+ */
 
 import { weightsOf } from '../../experiment/faults/lengths.ts';
 import { clusterText } from '../../experiment/pool/clusterText.ts';
@@ -10,13 +13,18 @@ import type { Study, Variant } from './study.ts';
 import { DEATH, isPlayable, trialsOf, yearlyRate } from './trials.ts';
 import type { Trial } from './work.ts';
 
-/** So doubtful may an answer be. */
+/** The significance level of a study. */
 export const DOUBT = 0.05;
-/** A difference that nobody would act upon: a share of the price, and a second a year. */
-const ALIKE = 0.03;
-const ALIKE_MS = 1000;
-/** What a single time of it would cost: an old master lives on for 10 s (S-ROLE-5), with as much as 100 writes. */
-const UNSEEN: Readonly<Record<Measure, number>> = {
+/**
+ * A cost difference is negligible if it is at most this fraction of the cost, or at most one second a year.
+ */
+const NEGLIGIBLE_FRACTION = 0.03;
+const NEGLIGIBLE_MS = 1000;
+/**
+ * The assumed cost of one occurrence of an unobserved event: an old master stays writable for 10 s (S-ROLE-5)
+ * and takes up to 100 writes.
+ */
+const UNOBSERVED_EVENT_COST: Readonly<Record<Measure, number>> = {
   withoutWrites: 10_000,
   needless: 1,
   lost: 100,
@@ -25,18 +33,21 @@ const UNSEEN: Readonly<Record<Measure, number>> = {
   emptied: 1,
   price: 10_000,
 };
-/** So exact, as a share of it, is a price exact enough. */
-const SHARP = 0.1;
+/** A cost estimate is precise enough if its error margin is at most this fraction of its value. */
+const MAX_RELATIVE_ERROR = 0.1;
 
-/** A variant with what was played of it. */
+/** A variant with its samples so far. */
 export interface Runner {
   readonly variant: Variant;
   readonly cluster: string;
-  /** In the order of the trials; null: it hits nobody here. */
+  /** One sample per fault case. Null if the case has no target in this variant. */
   readonly samples: readonly (Sample | null)[];
-  /** So often a year, in the order of the trials. */
+  /** Occurrences per year, one number per fault case. */
   readonly rates: readonly number[];
-  /** No more of it is played: it is behind for sure. */
+  /**
+   * True if the variant gets no more runs: it misses a requirement, is significantly worse than the best, or
+   * is equivalent to it.
+   */
   isOut: boolean;
 }
 
@@ -52,136 +63,156 @@ export class Standings {
   constructor(study: Study) {
     this.study = study;
     this.trials = trialsOf(study.faults);
-    this.runners = study.variants.map((variant) => this.#runner(variant));
+    this.runners = study.variants.map((variant) => this.#createCandidate(variant));
   }
 
-  #runner(variant: Variant): Runner {
+  #createCandidate(variant: Variant): Runner {
     const { isRead } = this.study;
-    const pace = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, isRead };
-    const samples = this.trials.map((trial) =>
-      isPlayable(trial, variant) ? new Sample(trial, pace, trial === DEATH) : null,
+    const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, isRead };
+    const samples = this.trials.map((faultCase) =>
+      isPlayable(faultCase, variant) ? new Sample(faultCase, load, faultCase === DEATH) : null,
     );
-    const rates = this.trials.map((trial) => yearlyRate(trial, this.study.faults, variant));
+    const rates = this.trials.map((faultCase) => yearlyRate(faultCase, this.study.faults, variant));
     return { variant, cluster: clusterText(variant.scenario), samples, rates, isOut: false };
   }
 
   get runs(): number {
-    return this.runners.reduce((sum, runner) => sum + runsOf(runner), 0);
+    return this.runners.reduce((sum, candidate) => sum + runsOf(candidate), 0);
   }
 
-  /** What every variant pays alike is told apart. */
+  /**
+   * True if a fault case counts in the comparison. Faults that affect all variants equally are reported
+   * separately.
+   */
   readonly isCompared = ({ name }: Trial): boolean =>
     this.study.faults.some((fault) => fault.name === name && fault.isApart === undefined);
 
-  /** A figure of a year, of all trials or of those that `isMeant`. */
-  yearly(runner: Runner, measure: Measure, isMeant: (trial: Trial) => boolean = this.isCompared): Estimate {
-    if (!this.#hasMet(runner, isMeant)) return { value: 0, low: 0, high: null };
-    const estimate = sumOf(this.#parts(runner, measure, isMeant));
+  /** Estimates a yearly metric over the fault cases that `isIncluded` selects. */
+  yearly(
+    candidate: Runner,
+    metric: Measure,
+    isIncluded: (faultCase: Trial) => boolean = this.isCompared,
+  ): Estimate {
+    if (!this.#hasRunsFor(candidate, isIncluded)) return { value: 0, low: 0, high: null };
+    const estimate = sumOf(this.#weightedSamples(candidate, metric, isIncluded));
     if (estimate.value > 0) return estimate;
-    return { value: 0, low: 0, high: this.#unseen(runner, isMeant) * UNSEEN[measure] };
+    return {
+      value: 0,
+      low: 0,
+      high: this.#unobservedBound(candidate, isIncluded) * UNOBSERVED_EVENT_COST[metric],
+    };
   }
 
-  /** So often a year at most what was never seen. */
-  #unseen({ samples, rates }: Runner, isMeant: (trial: Trial) => boolean): number {
-    const bounds = this.trials.flatMap((trial, place) => {
-      const rounds = samples[place]?.rounds.price.length ?? 0;
-      const rate = rates[place]!;
-      return rounds === 0 || !isMeant(trial) ? [] : [rate * unseenBound(weightsOf(trial.length), rounds)];
+  /** Upper bound on the yearly number of events that no run has shown. */
+  #unobservedBound({ samples, rates }: Runner, isIncluded: (faultCase: Trial) => boolean): number {
+    const bounds = this.trials.flatMap((faultCase, index) => {
+      const rounds = samples[index]?.rounds.price.length ?? 0;
+      const rate = rates[index]!;
+      return rounds === 0 || !isIncluded(faultCase)
+        ? []
+        : [rate * unseenBound(weightsOf(faultCase.length), rounds)];
     });
     return Math.max(0, ...bounds);
   }
 
-  #parts(runner: Runner, measure: Measure, isMeant: (trial: Trial) => boolean): Sampled[] {
-    return this.trials.flatMap((trial, place) => {
-      const sample = runner.samples[place];
-      const rate = runner.rates[place]!;
-      if (sample == null || rate === 0 || !isMeant(trial)) return [];
-      const rounds = sample.rounds[measure].map((each) => rate * each);
-      return [{ rounds, hidden: rate ** 2 * sample.hidden(measure) }];
+  #weightedSamples(candidate: Runner, metric: Measure, isIncluded: (faultCase: Trial) => boolean): Sampled[] {
+    return this.trials.flatMap((faultCase, index) => {
+      const sample = candidate.samples[index];
+      const rate = candidate.rates[index]!;
+      if (sample == null || rate === 0 || !isIncluded(faultCase)) return [];
+      const rounds = sample.rounds[metric].map((each) => rate * each);
+      return [{ rounds, extraVariance: rate ** 2 * sample.hidden(metric) }];
     });
   }
 
-  /** One variant less another, from the rounds that both have played with the same luck. */
+  /** Estimates `candidate` minus `other`, from the rounds that both have run with the same seeds. */
   difference(
-    runner: Runner,
+    candidate: Runner,
     other: Runner,
-    measure: Measure,
-    doubt = DOUBT,
-    isMeant: (trial: Trial) => boolean = this.isCompared,
+    metric: Measure,
+    alpha = DOUBT,
+    isIncluded: (faultCase: Trial) => boolean = this.isCompared,
   ): Estimate {
-    return differenceOf(this.differences(runner, other, measure, isMeant), doubt);
+    return differenceOf(this.differences(candidate, other, metric, isIncluded), alpha);
   }
 
   protected differences(
-    runner: Runner,
+    candidate: Runner,
     other: Runner,
-    measure: Measure,
-    isMeant = this.isCompared,
+    metric: Measure,
+    isIncluded = this.isCompared,
   ): Rounds[] {
-    return this.trials.map((trial, place) => {
-      if (!isMeant(trial)) return [];
-      const [own, its] = [runner, other].map(({ samples }) => samples[place]?.rounds[measure] ?? null);
-      const count = Math.min(own?.length ?? Infinity, its?.length ?? Infinity);
+    return this.trials.map((faultCase, index) => {
+      if (!isIncluded(faultCase)) return [];
+      const [values, otherValues] = [candidate, other].map(
+        ({ samples }) => samples[index]?.rounds[metric] ?? null,
+      );
+      const count = Math.min(values?.length ?? Infinity, otherValues?.length ?? Infinity);
       if (count === Infinity) return [];
-      const [rate, itsRate] = [runner.rates[place]!, other.rates[place]!];
+      const [rate, otherRate] = [candidate.rates[index]!, other.rates[index]!];
       return Array.from(
         { length: count },
-        (_, round) => rate * (own?.[round] ?? 0) - itsRate * (its?.[round] ?? 0),
+        (_, round) => rate * (values?.[round] ?? 0) - otherRate * (otherValues?.[round] ?? 0),
       );
     });
   }
 
-  judgements(runner: Runner): readonly Judgement[] {
-    const yearly = (measure: Measure) => this.yearly(runner, measure);
-    return this.study.requirements.map((requirement) => judge(requirement, this.deaths(runner), yearly));
+  judgements(candidate: Runner): readonly Judgement[] {
+    const yearly = (metric: Measure) => this.yearly(candidate, metric);
+    return this.study.requirements.map((requirement) => judge(requirement, this.deaths(candidate), yearly));
   }
 
-  /** What came of the master's death. */
+  /** The sample of the permanent master crash. */
   deaths({ samples }: Runner): Sample | null {
     return samples[this.trials.indexOf(DEATH)]!;
   }
 
-  /** Every variant has met every fault at least once; before that nothing can be said of a year. */
+  /** True once every variant has run every fault. Yearly figures are meaningless before that. */
   get hasSeenAll(): boolean {
-    return this.runners.every((runner) => this.#hasMet(runner, () => true));
+    return this.runners.every((candidate) => this.#hasRunsFor(candidate, () => true));
   }
 
-  /** A year without one of its faults would look too good. */
-  #hasMet({ samples }: Runner, isMeant: (trial: Trial) => boolean): boolean {
+  /** True if every included fault case has a run. A missing fault would make the yearly figures too low. */
+  #hasRunsFor({ samples }: Runner, isIncluded: (faultCase: Trial) => boolean): boolean {
     return samples.every(
-      (sample, place) => sample === null || sample.runs > 0 || !isMeant(this.trials[place]!),
+      (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.trials[index]!),
     );
   }
 
-  /** The variant to take: none that misses a requirement; what the deployment has now, unless another is better. */
+  /**
+   * The recommended variant: the cheapest that misses no requirement, or the current configuration if it is
+   * equivalent. Null if all variants miss a requirement, or some fault has no run yet.
+   */
   get leader(): Runner | null {
     if (!this.hasSeenAll) return null;
-    const rank = (runner: Runner) => {
-      const verdicts = this.judgements(runner).map(({ verdict }) => verdict);
+    const rank = (candidate: Runner) => {
+      const verdicts = this.judgements(candidate).map(({ verdict }) => verdict);
       return verdicts.includes('missed') ? 2 : verdicts.includes('open') ? 1 : 0;
     };
-    const ranked = this.runners.map((runner) => ({ runner, rank: rank(runner) }));
-    const best = Math.min(...ranked.map((each) => each.rank));
-    if (best === 2) return null;
-    const able = ranked.filter((each) => each.rank === best).map(({ runner }) => runner);
-    const cheapest = able.reduce((a, b) => (this.#price(b) < this.#price(a) ? b : a));
-    const current = able.find(({ variant }) => variant.isCurrent);
+    const ranked = this.runners.map((candidate) => ({ candidate, rank: rank(candidate) }));
+    const bestRank = Math.min(...ranked.map((each) => each.rank));
+    if (bestRank === 2) return null;
+    const eligible = ranked.filter((each) => each.rank === bestRank).map(({ candidate }) => candidate);
+    const cheapest = eligible.reduce((a, b) => (this.#cost(b) < this.#cost(a) ? b : a));
+    const current = eligible.find(({ variant }) => variant.isCurrent);
     return current !== undefined && this.isAlike(current, cheapest) ? current : cheapest;
   }
 
-  /** Where there is nothing to decide, the figures themselves are wanted. */
-  protected isSharp(runner: Runner): boolean {
-    const { value, low, high } = this.yearly(runner, 'price');
-    return high !== null && high - low <= 2 * SHARP * value;
+  /**
+   * True if the cost estimate is precise enough. This is the stopping rule for a study with a single variant.
+   */
+  protected isSharp(candidate: Runner): boolean {
+    const { value, low, high } = this.yearly(candidate, 'price');
+    return high !== null && high - low <= 2 * MAX_RELATIVE_ERROR * value;
   }
 
-  #price(runner: Runner): number {
-    return this.yearly(runner, 'price').value;
+  #cost(candidate: Runner): number {
+    return this.yearly(candidate, 'price').value;
   }
 
-  /** So little lies between them that more runs would not matter. */
-  protected isAlike(runner: Runner, other: Runner): boolean {
-    const { high } = this.difference(runner, other, 'price');
-    return high !== null && high <= Math.max(ALIKE_MS, ALIKE * this.#price(other));
+  /** True if `candidate` costs at most negligibly more than `other`, so that more runs would not matter. */
+  protected isAlike(candidate: Runner, other: Runner): boolean {
+    const { high } = this.difference(candidate, other, 'price');
+    return high !== null && high <= Math.max(NEGLIGIBLE_MS, NEGLIGIBLE_FRACTION * this.#cost(other));
   }
 }

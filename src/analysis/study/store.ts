@@ -1,33 +1,33 @@
-/** Results on disk, as JSON lines: a study that was stopped, even by a kill, goes on where it was. */
+/** Caches job results on disk as JSON lines, so that a stopped or killed study can resume. */
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 
-/** Key → the line that has its result. */
+/** Maps a job key to the JSON line of its result. */
 export type Results = ReadonlyMap<string, string>;
 
-/** A kill can tear the last line: it is cut off, so that the next one stands alone. */
-function mend(file: string): void {
+/** Removes an incomplete last line left by a kill, so that the next result starts on its own line. */
+function truncatePartialLine(file: string): void {
   const bytes = readFileSync(file);
   const end = bytes.lastIndexOf('\n') + 1;
   if (end < bytes.length) truncateSync(file, end);
 }
 
-const RESULT = /^\{"key":"[0-9a-f]+","outcomes":\[.*\]\}$/;
+const RESULT_PATTERN = /^\{"key":"[0-9a-f]+","outcomes":\[.*\]\}$/;
 
-/** Of files that other machines may have written; a torn last line is left out. */
+/** Reads result files, possibly from other machines. An incomplete last line is ignored. */
 export function readResults(files: readonly string[]): Results {
   const results = new Map<string, string>();
   const problems: Problems = [];
   for (const file of files) {
-    const lines = readLines(file, problems);
-    const wrong = lines.findIndex((line) => !RESULT.test(line));
-    if (wrong >= 0)
+    const lines = readCompleteLines(file, problems);
+    const invalidIndex = lines.findIndex((line) => !RESULT_PATTERN.test(line));
+    if (invalidIndex >= 0)
       addError(
         problems,
-        { file, line: wrong + 1, column: 1 },
+        { file, line: invalidIndex + 1, column: 1 },
         'this is no result of a study',
-        told(lines[wrong]!),
+        errorDetails(lines[invalidIndex]!),
       );
     else for (const line of lines) results.set(keyOf(line), line);
   }
@@ -35,19 +35,22 @@ export function readResults(files: readonly string[]): Results {
   return results;
 }
 
-const told = (found: string) => ({ found, expected: 'a file that sentinelsim explore --shard has written' });
+const errorDetails = (found: string) => ({
+  found,
+  expected: 'a file that sentinelsim explore --shard has written',
+});
 
-/** Those that end. */
-function readLines(file: string, problems: Problems): string[] {
+/** Returns only the lines that end with a newline. */
+function readCompleteLines(file: string, problems: Problems): string[] {
   try {
     return readFileSync(file, 'utf8').split('\n').slice(0, -1);
   } catch (error) {
-    addError(problems, startOf(file), `cannot be read: ${(error as Error).message}`, told(''));
+    addError(problems, startOf(file), `cannot be read: ${(error as Error).message}`, errorDetails(''));
     return [];
   }
 }
 
-/** A result is written with its key first. */
+/** Extracts the key without parsing the line: a result is always written with its key first. */
 function keyOf(line: string): string {
   return line.slice('{"key":"'.length, line.indexOf('",'));
 }
@@ -56,22 +59,25 @@ function lineOf({ key, outcomes }: JobResult): string {
   return `${JSON.stringify({ key, outcomes })}\n`;
 }
 
-/** Has jobs played that no result in the file or among `others` stands for, and adds theirs to the file. */
-export function remembering(player: JobExecutor, file: string, others: Results = new Map()): JobExecutor {
-  const isThere = existsSync(file);
-  if (isThere) mend(file);
-  const own = readResults(isThere ? [file] : []);
+/**
+ * Wraps an executor with a cache. Jobs with a result in `file` or `others` are not run again, and new results
+ * are appended to `file`.
+ */
+export function remembering(executor: JobExecutor, file: string, others: Results = new Map()): JobExecutor {
+  const exists = existsSync(file);
+  if (exists) truncatePartialLine(file);
+  const cached = readResults(exists ? [file] : []);
   async function* play(jobs: readonly Job[], stop: AbortSignal): AsyncGenerator<JobResult> {
-    const unknown: Job[] = [];
+    const uncached: Job[] = [];
     for (const job of jobs) {
-      const line = own.get(job.key) ?? others.get(job.key);
-      if (line === undefined) unknown.push(job);
+      const line = cached.get(job.key) ?? others.get(job.key);
+      if (line === undefined) uncached.push(job);
       else yield JSON.parse(line) as JobResult;
     }
-    for await (const result of player.play(unknown, stop)) {
+    for await (const result of executor.play(uncached, stop)) {
       appendFileSync(file, lineOf(result));
       yield result;
     }
   }
-  return { play, close: () => player.close() };
+  return { play, close: () => executor.close() };
 }

@@ -1,4 +1,4 @@
-/** What is asked: variants of a deployment, the faults of a year, and what must hold. */
+/** The definition of a study: the variants of a deployment, the faults of a year, and the requirements. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -10,43 +10,49 @@ import type { StudySetting } from './answer.ts';
 export interface Variant {
   readonly name: string;
   readonly settings: readonly StudySetting[];
-  /** What the deployment has now. */
+  /** True if the variant equals the deployment's current configuration. */
   readonly isCurrent: boolean;
-  /** Where it was read from, and what was said beside the path. */
+  /** The path of the deployment. `reading` holds the options it was loaded with. */
   readonly path: string;
   readonly reading: LoadOptions;
-  /** With its machines and its application; nothing happens in it yet. */
+  /** The variant's cluster with its machines and its client. The timeline is empty. */
   readonly scenario: Scenario;
 }
 
 export interface StudyRequirement extends Requirement {
-  /** Of a year, in place of a crash of the master. */
+  /** True if the limit applies to a whole year, false if it applies to one master crash. */
   readonly isYearly: boolean;
 }
 
 export interface Study {
   readonly question: string;
-  /** `redis-ha: 1 master, 2 replicas and 3 Sentinels`. */
+  /** Description of the deployment, e.g. `redis-ha: 1 master, 2 replicas and 3 Sentinels`. */
   readonly deployment: string;
   readonly variants: readonly Variant[];
-  /** Deployments are compared: differences are told against the first. */
+  /** True if several deployments are compared. Differences are then reported against the first. */
   readonly isComparison: boolean;
   readonly faults: readonly Fault[];
   readonly requirements: readonly StudyRequirement[];
-  /** What is varied is felt by those who read from replicas: their time counts too. */
+  /**
+   * True if a varied setting affects reads from replicas. Time without a readable replica then counts as a
+   * cost.
+   */
   readonly isRead: boolean;
   readonly application: { readonly name: string; readonly writesPerSecond: number };
   readonly assumptions: readonly string[];
-  /** What was noticed while the deployments were read. */
+  /** Diagnostics from loading the deployments. */
   readonly notes: readonly Diagnostic[];
-  /** What simulates: another build plays all runs anew. */
+  /**
+   * Identifies the simulator build. It is part of every job key, so another build does not reuse cached
+   * results.
+   */
   readonly build: string;
   readonly seed: number;
-  /** Of each variant, in whole rounds; the first is always played. */
+  /** The run limit per variant, rounded to whole rounds. The first batch always runs in full. */
   readonly runs: number;
-  /** No result decides what is played, so that machines can share the runs without a word between them. */
+  /** Disables adaptive sampling, so that machines can share the runs without communicating. */
   readonly isFixed?: boolean;
-  /** No new round begins after so long; null: no limit. */
+  /** No new batch of runs starts after this time. Null: no limit. */
   readonly timeMs: number | null;
   readonly command: string;
 }

@@ -1,4 +1,7 @@
-/** Study files: what a command's options say, and more. */
+/**
+ * Reads study files, which hold the options of `sentinelsim explore` and additional settings such as named
+ * variants.
+ */
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -60,7 +63,7 @@ export const studySchema = lazy(() =>
   }),
 );
 
-/** A deployment with what is said beside its path. */
+/** The path of a deployment with its load options. */
 export interface Place {
   readonly path: string;
   readonly reading: LoadOptions;
@@ -69,12 +72,12 @@ export interface Place {
 export interface NamedVariant {
   readonly name: string;
   readonly wishes: readonly Wish[];
-  /** Null: that of the study. */
+  /** The variant's own deployment. Null: the variant uses the study's deployment. */
   readonly place: Place | null;
 }
 
 export interface Question {
-  /** Null: made of what varies. */
+  /** The title of the study. Null: generate it from the varied settings. */
   readonly question: string | null;
   readonly places: readonly Place[];
   readonly dimensions: readonly Dimension[];
@@ -84,9 +87,9 @@ export interface Question {
   readonly application: Application | null;
 }
 
-function placeOf(node: YamlNode, file: string, problems: Problems): Place {
-  const from = dirname(file);
-  const path = pathFrom(from, node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? ''));
+function readSource(node: YamlNode, file: string, problems: Problems): Place {
+  const folder = dirname(file);
+  const path = pathFrom(folder, node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? ''));
   if (pathKind(path) === 'missing') {
     const at = child(node, 'path')?.at ?? node.at;
     addError(problems, at, 'cannot read the deployment: No such file or directory', {
@@ -94,25 +97,25 @@ function placeOf(node: YamlNode, file: string, problems: Problems): Place {
       expected: 'a docker-compose.yml or its folder, relative to this file',
     });
   }
-  return { path, reading: readingOf(node, from) };
+  return { path, reading: readingOf(node, folder) };
 }
 
-function wishOf(name: string, { keyAt }: YamlEntry, value: YamlNode): Wish {
+function readSetting(name: string, { keyAt }: YamlEntry, value: YamlNode): Wish {
   return { name, value: String(toPlain(value)), nameAt: keyAt, valueAt: value.at };
 }
 
-function namedOf(name: string, node: YamlNode, file: string, problems: Problems): NamedVariant {
+function readNamedVariant(name: string, node: YamlNode, file: string, problems: Problems): NamedVariant {
   const entries = entriesOf(node);
-  const other = entries.find(([key]) => key === 'deployment')?.[1].value;
-  const wishes = entries.filter(([key]) => key !== 'deployment');
+  const deploymentNode = entries.find(([key]) => key === 'deployment')?.[1].value;
+  const settings = entries.filter(([key]) => key !== 'deployment');
   return {
     name,
-    wishes: wishes.map(([key, entry]) => wishOf(key, entry, entry.value)),
-    place: other === undefined ? null : placeOf(other, file, problems),
+    wishes: settings.map(([key, entry]) => readSetting(key, entry, entry.value)),
+    place: deploymentNode === undefined ? null : readSource(deploymentNode, file, problems),
   };
 }
 
-/** A file that says what varies, not what is run. */
+/** True if the YAML is a study file rather than a scenario or a compose file. */
 export function isStudy(root: YamlNode): boolean {
   return (
     ['vary', 'variants'].some((key) => child(root, key) !== undefined) &&
@@ -120,44 +123,49 @@ export function isStudy(root: YamlNode): boolean {
   );
 }
 
-function rootOf(path: string, expected: string): YamlNode {
+function loadYaml(path: string, expected: string): YamlNode {
   const problems: Problems = [];
-  const opened = readYamlText(path);
-  if ('error' in opened) addError(problems, startOf(path), opened.error, { expected, hint: opened.hint });
-  const root = 'error' in opened ? null : readYaml(opened.text, path, problems);
+  const content = readYamlText(path);
+  if ('error' in content) addError(problems, startOf(path), content.error, { expected, hint: content.hint });
+  const root = 'error' in content ? null : readYaml(content.text, path, problems);
   throwErrors(problems);
   return root!;
 }
 
-/** Null: the file is no study. Throws an InputError for one that cannot be used. */
+/**
+ * Returns null if the file is not a study file.
+ * @throws InputError if the study file is invalid.
+ */
 export function readStudyFile(path: string): Question | null {
   if (pathKind(path) !== 'file') return null;
-  const root = rootOf(path, 'a study, a scenario or a deployment');
+  const root = loadYaml(path, 'a study, a scenario or a deployment');
   if (!isStudy(root)) return null;
   const problems: Problems = [];
   check(studySchema(), root, problems);
   throwErrors(problems);
   const faults = child(root, 'faults');
   const client = childText(root, 'client');
-  const question: Question = {
+  const request: Question = {
     question: childText(root, 'question') ?? null,
-    places: itemsOf(child(root, 'deployment')).map((node) => placeOf(node, path, problems)),
+    places: itemsOf(child(root, 'deployment')).map((node) => readSource(node, path, problems)),
     dimensions: entriesOf(child(root, 'vary')).map(([key, entry]) =>
-      itemsOf(entry.value).map((value) => wishOf(key, entry, value)),
+      itemsOf(entry.value).map((value) => readSetting(key, entry, value)),
     ),
-    named: entriesOf(child(root, 'variants')).map(([key, { value }]) => namedOf(key, value, path, problems)),
+    named: entriesOf(child(root, 'variants')).map(([key, { value }]) =>
+      readNamedVariant(key, value, path, problems),
+    ),
     faults: faults === undefined ? null : readFaults(faults, problems),
     require: itemsOf(child(root, 'require')).map((item) => String(toPlain(item))),
     application: client === undefined ? null : readApplication(client),
   };
   throwErrors(problems);
-  return question;
+  return request;
 }
 
-/** The file that `--faults` names. */
+/** Reads the file given to `--faults`. */
 export function readFaultFile(path: string): readonly (Fault | Drill)[] {
   const problems: Problems = [];
-  const faults = readFaults(rootOf(path, 'a preset, or a file with faults'), problems);
+  const faults = readFaults(loadYaml(path, 'a preset, or a file with faults'), problems);
   throwErrors(problems);
   return faults;
 }

@@ -1,4 +1,4 @@
-/** A study in a few words, for programs: what the options of `sentinelsim explore` say. */
+/** The library API for defining a study. The options mirror those of `sentinelsim explore`. */
 
 import type { Fault } from '../../experiment/faults/yearlyRates.ts';
 import { readApplication } from '../../experiment/runner/applications.ts';
@@ -9,26 +9,26 @@ import type { Study } from './study.ts';
 import { readStudyFile } from './studyFile.ts';
 
 export interface StudyOptions {
-  /** Name → the values to try, as a file has them. */
+  /** Maps a setting name to the values to try, in config file syntax. */
   readonly vary?: Readonly<Record<string, readonly (string | number)[]>>;
-  /** `p99 downtime within 10s`, `needless failovers atMost 2 a year`. */
+  /** Requirements, e.g. `p99 downtime within 10s` or `needless failovers atMost 2 a year`. */
   readonly require?: readonly string[];
-  /** One of `PRESETS`, or a list of your own; the first of them when it is left out. */
+  /** An entry of `PRESETS`, or a custom list. Default: the `cloud-vm` preset. */
   readonly faults?: readonly Fault[];
-  /** `ioredis`, or `ioredis { socketTimeout: 2000 }`. */
+  /** The client library, e.g. `ioredis` or `ioredis { socketTimeout: 2000 }`. */
   readonly client?: string;
-  /** Of each variant, in whole rounds; the first is always played. */
+  /** The run limit per variant, rounded to whole rounds. The first batch always runs in full. */
   readonly runs?: number;
   readonly seed?: number;
-  /** No new round of runs begins after so long. */
+  /** No new batch of runs starts after this time. */
   readonly timeMs?: number;
 }
 
-const USUAL_RUNS = 1000;
+const DEFAULT_RUNS = 1000;
 
 /**
- * The study of a deployment, of several that are compared, or of a study file.
- * @throws InputError for what cannot be tried or required.
+ * Creates a study from one deployment, from several deployments to compare, or from a study file.
+ * @throws InputError if a setting, fault or requirement is invalid.
  */
 export function studyOf(target: string | readonly string[], options: StudyOptions = {}): Study {
   const {
@@ -36,7 +36,7 @@ export function studyOf(target: string | readonly string[], options: StudyOption
     require = [],
     faults = null,
     client,
-    runs = USUAL_RUNS,
+    runs = DEFAULT_RUNS,
     seed = 1,
     timeMs = null,
   } = options;
@@ -46,16 +46,16 @@ export function studyOf(target: string | readonly string[], options: StudyOption
     .filter((dimension) => dimension !== null);
   throwErrors(problems);
   const paths = typeof target === 'string' ? [target] : target;
-  const written = paths.length === 1 ? readStudyFile(paths[0]!) : null;
+  const fromFile = paths.length === 1 ? readStudyFile(paths[0]!) : null;
   return planStudy(
     {
-      question: written?.question ?? null,
-      places: written?.places ?? paths.map((path) => ({ path, reading: {} })),
-      dimensions: [...(written?.dimensions ?? []), ...dimensions],
-      named: written?.named ?? [],
-      faults: faults ?? written?.faults ?? null,
-      require: [...(written?.require ?? []), ...require],
-      application: client === undefined ? (written?.application ?? null) : readApplication(client),
+      question: fromFile?.question ?? null,
+      places: fromFile?.places ?? paths.map((path) => ({ path, reading: {} })),
+      dimensions: [...(fromFile?.dimensions ?? []), ...dimensions],
+      named: fromFile?.named ?? [],
+      faults: faults ?? fromFile?.faults ?? null,
+      require: [...(fromFile?.require ?? []), ...require],
+      application: client === undefined ? (fromFile?.application ?? null) : readApplication(client),
     },
     { seed, runs, timeMs, build: '', command: '' },
   );

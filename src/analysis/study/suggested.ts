@@ -1,4 +1,4 @@
-/** What is worth trying in a deployment when nobody says: what its own weaknesses suggest. */
+/** Suggests settings to vary when the user names none, based on the weaknesses of the deployment. */
 
 import { type Deployment, greatest } from '../../domain/deployment/deployment.ts';
 import { startOf } from '../../util/parsing/problems.ts';
@@ -7,18 +7,22 @@ import type { Dimension } from './dimensions.ts';
 interface Suggestion {
   readonly name: string;
   readonly values: readonly string[];
-  /** Why, as a sentence. */
+  /** The reason for the suggestion, as a clause. */
   readonly because: string;
 }
 
-const DOWN_AFTER_MS = [1000, 2000, 5000, 10_000, 30_000];
+const COMMON_DOWN_AFTER_MS = [1000, 2000, 5000, 10_000, 30_000];
 
-/** What it has, with the usual values next to it. */
-function downAfter(deployment: Deployment): Suggestion[] {
-  const now = greatest(deployment, 'downAfterMs');
-  if (now === 0) return [];
-  const near = [DOWN_AFTER_MS.findLast((ms) => ms < now), now, DOWN_AFTER_MS.find((ms) => ms > now)];
-  const values = near.filter((ms) => ms !== undefined).map(String);
+/** Suggests the current down-after-milliseconds and the common values next below and above it. */
+function suggestDownAfter(deployment: Deployment): Suggestion[] {
+  const currentMs = greatest(deployment, 'downAfterMs');
+  if (currentMs === 0) return [];
+  const neighbors = [
+    COMMON_DOWN_AFTER_MS.findLast((ms) => ms < currentMs),
+    currentMs,
+    COMMON_DOWN_AFTER_MS.find((ms) => ms > currentMs),
+  ];
+  const values = neighbors.filter((ms) => ms !== undefined).map(String);
   return [
     {
       name: 'down-after-milliseconds',
@@ -28,13 +32,13 @@ function downAfter(deployment: Deployment): Suggestion[] {
   ];
 }
 
-function sentinels({ sentinels: { length } }: Deployment): Suggestion[] {
+function suggestSentinels({ sentinels: { length } }: Deployment): Suggestion[] {
   if (length === 0 || length >= 3) return [];
   const because = `with ${length} of them the loss of one ends every failover`;
   return [{ name: 'sentinels', values: [String(length), '3'], because }];
 }
 
-function minReplicas({ redis }: Deployment): Suggestion[] {
+function suggestMinReplicas({ redis }: Deployment): Suggestion[] {
   const settings = new Set(redis.map(({ config }) => config.minReplicasToWrite));
   if (redis.length < 3 || (settings.size === 1 && !settings.has(0))) return [];
   const because =
@@ -44,17 +48,21 @@ function minReplicas({ redis }: Deployment): Suggestion[] {
   return [{ name: 'min-replicas-to-write', values: ['0', '1'], because }];
 }
 
-/** At most two things, as every combination is played. */
+/** Suggests at most two settings, because every combination of values is simulated. */
 export function suggestedFor(deployment: Deployment): {
   readonly dimensions: readonly Dimension[];
   readonly because: readonly string[];
 } {
-  const all = [...downAfter(deployment), ...sentinels(deployment), ...minReplicas(deployment)].slice(0, 2);
+  const suggestions = [
+    ...suggestDownAfter(deployment),
+    ...suggestSentinels(deployment),
+    ...suggestMinReplicas(deployment),
+  ].slice(0, 2);
   const at = startOf('--vary');
   return {
-    dimensions: all.map(({ name, values }) =>
+    dimensions: suggestions.map(({ name, values }) =>
       values.map((value) => ({ name, value, nameAt: at, valueAt: at })),
     ),
-    because: all.map(({ name, because }) => `${name} was tried as ${because}.`),
+    because: suggestions.map(({ name, because }) => `${name} was tried as ${because}.`),
   };
 }

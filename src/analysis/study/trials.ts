@@ -1,4 +1,7 @@
-/** What is played of a study: each fault on the master and on others, and the master's death by itself. */
+/**
+ * The fault cases of a study: each fault once on the master and once on the other nodes, plus a permanent
+ * master crash.
+ */
 
 import { type Part, victimsOf } from '../../experiment/faults/injections.ts';
 import type { Fault } from '../../experiment/faults/yearlyRates.ts';
@@ -6,8 +9,8 @@ import type { Variant } from './study.ts';
 import type { Trial } from './work.ts';
 
 /**
- * The master dies and does not come back: how long the application waits for another is what most requirements are about. In a
- * year this happens as part of other faults.
+ * The master crashes and does not come back. Most requirements limit the resulting write downtime. This case
+ * has no yearly rate of its own, because other faults include it.
  */
 export const DEATH: Trial = {
   name: 'death',
@@ -17,20 +20,22 @@ export const DEATH: Trial = {
   length: { kind: 'uniform', fromMs: 3_600_000, toMs: 3_600_000 },
 };
 
-const PARTS: readonly Part[] = ['master', 'others'];
+const TARGET_GROUPS: readonly Part[] = ['master', 'others'];
 
 export function trialsOf(faults: readonly Fault[]): readonly Trial[] {
-  const trials = faults.flatMap((fault) => PARTS.map((part): Trial => ({ ...fault, part })));
-  return [DEATH, ...trials];
+  const faultCases = faults.flatMap((fault) => TARGET_GROUPS.map((part): Trial => ({ ...fault, part })));
+  return [DEATH, ...faultCases];
 }
 
-/** How often a year it happens to a variant. */
-export function yearlyRate(trial: Trial, faults: readonly Fault[], { scenario }: Variant): number {
-  const fault = faults.find(({ name }) => name === trial.name);
-  return fault === undefined ? 0 : fault.perYear * victimsOf(trial, trial.part, scenario.deployment).length;
+/** Occurrences per year of a fault case in a variant. */
+export function yearlyRate(faultCase: Trial, faults: readonly Fault[], { scenario }: Variant): number {
+  const fault = faults.find(({ name }) => name === faultCase.name);
+  return fault === undefined
+    ? 0
+    : fault.perYear * victimsOf(faultCase, faultCase.part, scenario.deployment).length;
 }
 
-/** Some trials hit nobody: there may be no other machine. */
-export function isPlayable(trial: Trial, { scenario }: Variant): boolean {
-  return victimsOf(trial, trial.part, scenario.deployment).length > 0;
+/** False if the fault case has no target, for example because the variant has only one machine. */
+export function isPlayable(faultCase: Trial, { scenario }: Variant): boolean {
+  return victimsOf(faultCase, faultCase.part, scenario.deployment).length > 0;
 }

@@ -1,4 +1,4 @@
-/** The variants of a study: every combination of the values that are to be tried, and those that have names. */
+/** Builds the variants of a study: every combination of the varied values, and the named variants. */
 import { isChangeable } from '../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
@@ -13,37 +13,49 @@ import type { Variant } from './study.ts';
 
 export function combinations(dimensions: readonly Dimension[]): Wish[][] {
   return dimensions.reduce<Wish[][]>(
-    (before, values) => before.flatMap((wishes) => values.map((wish) => [...wishes, wish])),
+    (partial, values) =>
+      partial.flatMap((requestedSettings) => values.map((requested) => [...requestedSettings, requested])),
     [[]],
   );
 }
 
-/** Without Sentinels to ask, an application knows the address of its master; libraries ask nobody else. */
-function directly({ library: _, ...client }: ClientPlan, connect: string): ClientPlan {
+/**
+ * Connects a client directly to the master, for variants without Sentinels. The library is dropped because
+ * library models require Sentinel discovery.
+ */
+function withDirectConnection({ library: _, ...client }: ClientPlan, connect: string): ClientPlan {
   return { ...client, discover: null, connect };
 }
 
-/** Last, as a variant may have other nodes than the files. */
-function settled(scenario: Scenario): Scenario {
+/**
+ * Assigns machines and sets how clients connect. This runs last, because settings can add or remove nodes.
+ */
+function finalize(scenario: Scenario): Scenario {
   const { deployment, clients } = scenario;
-  const isWatched = deployment.sentinels.length > 0;
+  const hasSentinels = deployment.sentinels.length > 0;
   return {
     ...scenario,
     deployment: placed(deployment),
-    clients: isWatched ? clients : clients.map((client) => directly(client, firstMaster(deployment))),
+    clients: hasSentinels
+      ? clients
+      : clients.map((client) => withDirectConnection(client, firstMaster(deployment))),
   };
 }
 
-const EXPECTED =
+const EXPECTED_SETTINGS =
   'a directive of redis.conf or sentinel.conf, an option of your client library, client, replicas, sentinels, machines, quorum or latency';
 
-function applied(scenario: Scenario, wish: Wish, problems: Problems): Scenario {
-  const { name, nameAt, valueAt } = wish;
-  const setting = settingOf(name, wish.value);
+function applySetting(scenario: Scenario, requested: Wish, problems: Problems): Scenario {
+  const { name, nameAt, valueAt } = requested;
+  const setting = settingOf(name, requested.value);
   const result = withSetting(scenario, setting);
   if (result === undefined) {
     const hint = suggestion(name, variableNames(scenario));
-    addError(problems, nameAt, `nothing is called ${name}`, { found: name, expected: EXPECTED, hint });
+    addError(problems, nameAt, `nothing is called ${name}`, {
+      found: name,
+      expected: EXPECTED_SETTINGS,
+      hint,
+    });
     return scenario;
   }
   if ('scenario' in result) return result.scenario;
@@ -52,33 +64,38 @@ function applied(scenario: Scenario, wish: Wish, problems: Problems): Scenario {
   return scenario;
 }
 
-/** `5 s`, or where several things vary `5 s, quorum 2`: a bare number has its name. */
+/**
+ * Names a variant, e.g. `5 s`. With several settings, a bare value is prefixed with its setting: `5 s, quorum
+ * 2`.
+ */
 export function nameOf(settings: readonly StudySetting[]): string {
   const isBare = ({ value, text }: StudySetting) => value === text && settings.length > 1;
   return settings.map((each) => (isBare(each) ? `${each.name} ${each.text}` : each.text)).join(', ');
 }
 
-/** Where variants start from: a deployment with the application that writes to it. */
+/** The starting point of variants: a deployment with its writing client. */
 export interface Base {
   readonly prepared: PreparedRun;
   readonly scenario: Scenario;
 }
 
-/** One variant; without a `name` it is called by its settings. */
+/** Builds one variant. If `name` is null, the variant is named after its settings. */
 export function variantOf(
   { prepared, scenario: base }: Base,
-  wishes: readonly Wish[],
+  requestedSettings: readonly Wish[],
   name: string | null,
   problems: Problems,
 ): Variant {
   const { path, reading = {} } = prepared;
-  const settings = wishes.map((wish) => settingOf(wish.name, wish.value));
-  const scenario = settled(wishes.reduce((so, wish) => applied(so, wish, problems), base));
+  const settings = requestedSettings.map((requested) => settingOf(requested.name, requested.value));
+  const scenario = finalize(
+    requestedSettings.reduce((current, requested) => applySetting(current, requested, problems), base),
+  );
   const changes = settings.filter((each) => isChangeable(each.name));
   return {
     name: name ?? nameOf(settings),
     settings,
-    isCurrent: clusterText(scenario) === clusterText(settled(base)),
+    isCurrent: clusterText(scenario) === clusterText(finalize(base)),
     scenario,
     path,
     reading: {

@@ -1,4 +1,4 @@
-/** What a job is made of, and how it is played: a pure function from a job to its result. */
+/** Creates and runs the jobs of a study. A job's result is a pure function of the job. */
 
 import { createHash } from 'node:crypto';
 import { bitsOf } from '../../../models/random.ts';
@@ -19,7 +19,7 @@ import { plainText } from '../../util/text/plainText.ts';
 import { VERSION } from '../../util/version.ts';
 import type { Job, JobResult } from './jobs.ts';
 
-/** What is played of a fault: rates weigh the results later. */
+/** A fault restricted to the master or to the other nodes. It has no rate: rates weight the results later. */
 export interface Trial extends Pick<Fault, 'name' | 'mishap' | 'per' | 'length' | 'timeline'> {
   readonly part: Part;
 }
@@ -28,13 +28,13 @@ export function trialText({ name, mishap, per, length, part, timeline }: Trial):
   return plainText({ name, mishap, per, length, part, timeline });
 }
 
-export function jobOf(work: Omit<Job, 'key'>, build: string): Job {
-  const { cluster, fault, seed, first, count } = work;
+export function jobOf(fields: Omit<Job, 'key'>, build: string): Job {
+  const { cluster, fault, seed, first, count } = fields;
   const hash = createHash('sha256').update([VERSION, build, cluster, fault, seed, first, count].join('\n'));
-  return { key: hash.digest('hex').slice(0, 32), ...work };
+  return { key: hash.digest('hex').slice(0, 32), ...fields };
 }
 
-/** One run, ready to be played; the same number has the same luck in every variant. */
+/** The random choices of one run. A given run number has the same seed in every variant. */
 export interface Drawn {
   readonly seed: number;
   readonly forMs: number;
@@ -42,19 +42,24 @@ export interface Drawn {
   readonly blows: readonly FaultInjection[];
 }
 
-export function drawn(scenario: Scenario, trial: Trial, seed: number, run: number): Drawn {
-  const luck = bitsOf(seed, `${trial.name}/${trial.part}/${run}`) >>> 0;
-  const forMs = drawnMs(trial.length, run, ((bitsOf(luck, 'length') >>> 0) + 0.5) / 0x100000000);
-  const victims = victimsOf(trial, trial.part, scenario.deployment);
-  const victim = victims[(bitsOf(luck, 'victim') >>> 0) % victims.length]!;
-  return { seed: luck, forMs, victim, blows: injectionsOf(trial, victim, forMs, scenario.deployment) };
+export function drawn(scenario: Scenario, faultCase: Trial, seed: number, run: number): Drawn {
+  const runSeed = bitsOf(seed, `${faultCase.name}/${faultCase.part}/${run}`) >>> 0;
+  const forMs = drawnMs(faultCase.length, run, ((bitsOf(runSeed, 'length') >>> 0) + 0.5) / 0x100000000);
+  const targets = victimsOf(faultCase, faultCase.part, scenario.deployment);
+  const target = targets[(bitsOf(runSeed, 'victim') >>> 0) % targets.length]!;
+  return {
+    seed: runSeed,
+    forMs,
+    victim: target,
+    blows: injectionsOf(faultCase, target, forMs, scenario.deployment),
+  };
 }
 
 export function runJob({ key, cluster, fault, seed, first, count }: Job): JobResult {
   const scenario = readOnce<Scenario>(cluster);
-  const trial = readOnce<Trial>(fault);
-  const outcomes = Array.from({ length: count }, (_, place): Outcome => {
-    const run = drawn(scenario, trial, seed, first + place);
+  const faultCase = readOnce<Trial>(fault);
+  const outcomes = Array.from({ length: count }, (_, index): Outcome => {
+    const run = drawn(scenario, faultCase, seed, first + index);
     return measureFault(scenario, run.blows, run.seed);
   });
   return { key, outcomes };

@@ -1,4 +1,4 @@
-/** The run that cost a variant most, as a scenario file with the command that plays it. */
+/** Finds the most costly run of a variant, and saves it as a scenario file with a replay command. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { happenedText } from '../../experiment/faults/injections.ts';
@@ -13,64 +13,66 @@ import type { Runner, Standings } from './standings.ts';
 import type { Trial } from './work.ts';
 import { drawn } from './work.ts';
 
-interface Found {
-  readonly trial: Trial;
+interface WorstCase {
+  readonly faultCase: Trial;
   readonly run: number;
   readonly outcome: Outcome;
 }
 
-/** Of the faults that a choice can help. */
-function worstOf(standings: Standings, { samples }: Runner): Found | null {
-  let worst: (Found & { readonly price: number }) | null = null;
-  for (const [place, trial] of standings.trials.entries()) {
-    const own = samples[place]?.worst ?? null;
-    if (own !== null && standings.isCompared(trial) && own.price > (worst?.price ?? 0))
-      worst = { trial, ...own };
+/** Considers only the faults that count in the comparison. Null if no run had a cost. */
+function findWorstCase(stats: Standings, { samples }: Runner): WorstCase | null {
+  let worst: (WorstCase & { readonly price: number }) | null = null;
+  for (const [index, faultCase] of stats.trials.entries()) {
+    const sampleWorst = samples[index]?.worst ?? null;
+    if (sampleWorst !== null && stats.isCompared(faultCase) && sampleWorst.price > (worst?.price ?? 0))
+      worst = { faultCase, ...sampleWorst };
   }
   return worst;
 }
 
 function costText(
   { withoutWrites, withoutReplicas, lost, twoMasters, isEmptied }: Outcome,
-  isRead: boolean,
+  readsFromReplicas: boolean,
 ): string {
   return list([
     ...(isEmptied ? ['all data gone'] : []),
     ...(withoutWrites > 0 ? [`no writes for ${yearlySpan(withoutWrites)}`] : []),
-    ...(isRead && withoutReplicas > 0 ? [`no replica to read for ${yearlySpan(withoutReplicas)}`] : []),
+    ...(readsFromReplicas && withoutReplicas > 0
+      ? [`no replica to read for ${yearlySpan(withoutReplicas)}`]
+      : []),
     ...(lost > 0 ? [`${count(Math.round(lost), 'acknowledged write')} lost`] : []),
     ...(twoMasters > 0 ? [`two masters for ${yearlySpan(twoMasters)}`] : []),
   ]);
 }
 
-/** Writes one file into `folder`; null: only tells of the run. */
-export function worstRun(standings: Standings, runner: Runner, folder: string | null): WorstRun | null {
-  const worst = worstOf(standings, runner);
+/** Describes the worst run, and writes its scenario file into `folder` unless that is null. */
+export function worstRun(stats: Standings, candidate: Runner, folder: string | null): WorstRun | null {
+  const worst = findWorstCase(stats, candidate);
   if (worst === null) return null;
-  const { variant } = runner;
-  const { trial, run, outcome } = worst;
-  const one = drawn(variant.scenario, trial, standings.study.seed, run);
+  const { variant } = candidate;
+  const { faultCase, run, outcome } = worst;
+  const sampled = drawn(variant.scenario, faultCase, stats.study.seed, run);
   const { withoutWrites, needless, lost, twoMasters, withoutReplicas } = outcome;
-  const told = {
-    seed: one.seed,
-    fault: trial.name,
-    happened: happenedText(trial, one.victim, one.forMs),
-    cost: costText(outcome, standings.study.isRead),
+  const description = {
+    seed: sampled.seed,
+    fault: faultCase.name,
+    happened: happenedText(faultCase, sampled.victim, sampled.forMs),
+    cost: costText(outcome, stats.study.isRead),
     figures: { withoutWrites, needless, lost, twoMasters, withoutReplicas },
   };
-  if (folder === null) return { file: null, command: null, ...told };
+  if (folder === null) return { file: null, command: null, ...description };
   const name = `worst-${slug(variant.name)}`;
   const file = join(folder, `${name}.yaml`);
-  const command = ['sentinelsim', 'run', file, '--seed', String(one.seed)].map(quoted).join(' ');
-  const scenario = { ...variant.scenario, ...timelineOf(variant.scenario, one.blows, one.seed) };
+  const command = ['sentinelsim', 'run', file, '--seed', String(sampled.seed)].map(quoted).join(' ');
+  const scenario = { ...variant.scenario, ...timelineOf(variant.scenario, sampled.blows, sampled.seed) };
   const text = counterexampleText(
     scenario,
     { kind: 'deployment', path: variant.path, reading: variant.reading },
     folder,
-    { name, about: `the worst run of ${variant.name}: ${told.happened}`, expect: [], head: [command] },
+    { name, about: `the worst run of ${variant.name}: ${description.happened}`, expect: [], head: [command] },
   );
-  // Not recursive: that never ends in /proc.
+  // No `recursive` option: a recursive mkdir never returns under /proc.
   if (!existsSync(folder)) mkdirSync(folder);
   writeFileSync(file, text);
-  return { file, command, ...told };
+  return { file, command, ...description };
 }

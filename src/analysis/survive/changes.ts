@@ -1,4 +1,4 @@
-/** Single changes of a cluster that may let it survive more, the cheapest kind first. */
+/** Single changes to a cluster that may let it survive more failures. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { type Change, change } from '../../domain/deployment/changes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -7,103 +7,112 @@ import { groupsOf } from '../../simulation/run/groups.ts';
 import { type Ground, machineName } from './losses.ts';
 
 export interface Candidate {
-  /** An order, without its point. */
+  /** The change as an instruction, without a final period. */
   readonly text: string;
   readonly ground: Ground;
 }
 
-function changed(ground: Ground, text: string, wanted: Change): Candidate[] {
-  const result = change(ground.deployment, wanted);
+function tryChange(topology: Ground, text: string, setting: Change): Candidate[] {
+  const result = change(topology.deployment, setting);
   if ('refusal' in result) return [];
-  return [{ text, ground: { ...ground, deployment: placed(result.deployment) } }];
+  return [{ text, ground: { ...topology, deployment: placed(result.deployment) } }];
 }
 
-/** A master that is replaced follows the new one only with its password. */
-function passwords(ground: Ground): Candidate[] {
-  const configs = ground.deployment.redis.map(({ config }) => config);
-  const locked = configs.find(({ requirepass }) => requirepass !== '');
-  if (locked === undefined || configs.every(({ masterauth }) => masterauth !== '')) return [];
-  return changed(ground, 'Set the same masterauth on all servers', {
+/** A demoted master can replicate from the new master only if it has `masterauth`. */
+function masterauthChanges(topology: Ground): Candidate[] {
+  const configs = topology.deployment.redis.map(({ config }) => config);
+  const withPassword = configs.find(({ requirepass }) => requirepass !== '');
+  if (withPassword === undefined || configs.every(({ masterauth }) => masterauth !== '')) return [];
+  return tryChange(topology, 'Set the same masterauth on all servers', {
     name: 'masterauth',
-    value: locked.requirepass,
+    value: withPassword.requirepass,
   });
 }
 
-/** Directives whose value a count of nodes makes doubtful. */
-function settings(ground: Ground): Candidate[] {
-  const { deployment } = ground;
+/**
+ * Fixes for `masterauth`, and for a quorum or `min-replicas-to-write` that does not fit the number of nodes.
+ */
+function settingChanges(topology: Ground): Candidate[] {
+  const { deployment } = topology;
   const [group] = groupsOf(deployment);
   if (group === undefined) return [];
   const quorum = majority(group.sentinels.length);
-  const isOther = deployment.sentinels.some(({ config }) =>
+  const isQuorumOffMajority = deployment.sentinels.some(({ config }) =>
     config.masters.some((master) => master.name === group.name && master.quorum !== quorum),
   );
-  const most = Math.max(0, group.servers.length - 2);
-  const asked = Math.max(...deployment.redis.map(({ config }) => config.minReplicasToWrite));
+  const maxMinReplicas = Math.max(0, group.servers.length - 2);
+  const minReplicas = Math.max(...deployment.redis.map(({ config }) => config.minReplicasToWrite));
   const set = (name: string, value: number) =>
-    changed(ground, `Set ${name} ${value}`, { name, value: String(value) });
+    tryChange(topology, `Set ${name} ${value}`, { name, value: String(value) });
   return [
-    ...passwords(ground),
-    ...(isOther ? set('quorum', quorum) : []),
-    ...(asked > most ? set('min-replicas-to-write', most) : []),
+    ...masterauthChanges(topology),
+    ...(isQuorumOffMajority ? set('quorum', quorum) : []),
+    ...(minReplicas > maxMinReplicas ? set('min-replicas-to-write', maxMinReplicas) : []),
   ];
 }
 
-/** `onto`: the box of its new machine; null: a new one. */
-function moved(ground: Ground, node: string, onto: string | null): Ground {
-  const { deployment, sites } = ground;
-  const beside = onto === null ? [] : deployment.boxes.get(onto)!;
-  const boxes = [...deployment.boxes].map(([box, nodes]): [string, readonly string[]] => {
+/** Moves a node to the machine named `destination`, or to a new machine if that is null. */
+function withNodeMoved(topology: Ground, node: string, destination: string | null): Ground {
+  const { deployment, sites } = topology;
+  const neighbors = destination === null ? [] : deployment.boxes.get(destination)!;
+  const boxes = [...deployment.boxes].map(([machine, nodes]): [string, readonly string[]] => {
     const others = nodes.filter((name) => name !== node);
-    return [box, box === onto ? [...others, node] : others];
+    return [machine, machine === destination ? [...others, node] : others];
   });
-  const own: Deployment['boxes'] = new Map([
+  const machines: Deployment['boxes'] = new Map([
     ...boxes.filter(([, nodes]) => nodes.length > 0),
-    ...(onto === null ? [[`machine-of-${node}`, [node]] as const] : []),
+    ...(destination === null ? [[`machine-of-${node}`, [node]] as const] : []),
   ]);
   return {
-    ...ground,
-    deployment: { ...deployment, boxes: own },
+    ...topology,
+    deployment: { ...deployment, boxes: machines },
     sites: sites.map((nodes) => {
       const others = nodes.filter((name) => name !== node);
-      return beside.some((name) => others.includes(name)) ? [...others, node] : others;
+      return neighbors.some((name) => others.includes(name)) ? [...others, node] : others;
     }),
   };
 }
 
-function moves(ground: Ground): Candidate[] {
-  const { redis, sentinels, boxes } = ground.deployment;
+function nodeMoves(topology: Ground): Candidate[] {
+  const { redis, sentinels, boxes } = topology.deployment;
   const nodes = [...sentinels, ...redis].map(({ name }) => name);
   const isAlone = (node: string) => [...boxes.values()].some((each) => each.length === 1 && each[0] === node);
-  const onto = (node: string) =>
+  const destinationsFor = (node: string) =>
     [...boxes].filter(([, others]) => !others.includes(node) && boxes.size > 1 && others.length > 0);
   return [
     ...nodes
       .filter((node) => !isAlone(node))
-      .map((node) => ({ text: `Move ${node} to a machine of its own`, ground: moved(ground, node, null) })),
+      .map((node) => ({
+        text: `Move ${node} to a machine of its own`,
+        ground: withNodeMoved(topology, node, null),
+      })),
     ...nodes.flatMap((node) =>
-      onto(node).map(([box, others]) => ({
-        text: `Move ${node} to ${machineName(ground, others)}`,
-        ground: moved(ground, node, box),
+      destinationsFor(node).map(([machine, others]) => ({
+        text: `Move ${node} to ${machineName(topology, others)}`,
+        ground: withNodeMoved(topology, node, machine),
       })),
     ),
   ];
 }
 
-function additions(ground: Ground): Candidate[] {
-  const { redis, sentinels } = ground.deployment;
+function nodeAdditions(topology: Ground): Candidate[] {
+  const { redis, sentinels } = topology.deployment;
   const replicas = redis.filter(({ config }) => config.replicaof !== null).length;
   return [
-    ...changed(ground, 'Add a Sentinel on a machine of its own', {
+    ...tryChange(topology, 'Add a Sentinel on a machine of its own', {
       name: 'sentinels',
       value: String(sentinels.length + 1),
     }),
-    ...changed(ground, 'Add a replica on a machine of its own', {
+    ...tryChange(topology, 'Add a replica on a machine of its own', {
       name: 'replicas',
       value: String(replicas + 1),
     }),
   ];
 }
 
-/** From cheap to dear: a line of a file, a place, a node. */
-export const CHANGES: readonly ((ground: Ground) => readonly Candidate[])[] = [settings, moves, additions];
+/** Generators of candidate changes, cheapest first: edit a setting, move a node, add a node. */
+export const CHANGES: readonly ((topology: Ground) => readonly Candidate[])[] = [
+  settingChanges,
+  nodeMoves,
+  nodeAdditions,
+];

@@ -1,30 +1,35 @@
-/** What comes of a loss, over all its runs. */
+/** Summarizes all runs of one failure, and decides whether the cluster survived it. */
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { LOST_FOR_MS } from './losses.ts';
 
-/** The application writes so often. */
+/** The interval between the client's writes. */
 export const WRITE_MS = 100;
 
-/** The least and the greatest. */
+/** Minimum and maximum. */
 export type Range = readonly [number, number];
 
 export interface SurvivalSummary {
   readonly runs: number;
-  /** In so many of them a replica became the master. */
+  /** Number of runs in which a replica was promoted. */
   readonly replaced: number;
-  /** In so many nobody could write until what was lost was back. */
+  /** Number of runs in which writes stopped until the failed components came back. */
   readonly stopped: number;
-  /** In so many the cluster was not in order again by itself, even with everything back. */
+  /** Number of runs that needed manual recovery, even after all components were back. */
   readonly stuck: number;
-  /** In so many all data was gone. */
+  /** Number of runs in which all data was lost. */
   readonly emptied: number;
-  /** In so many writes went to a master whose data was thrown away as soon as the other was back in reach. */
+  /**
+   * Number of runs with split brain: the client kept writing to a master whose data was discarded once the
+   * failure ended.
+   */
   readonly inVain: number;
-  /** From the loss until Sentinels name the new master; null without one. */
+  /** Time from the failure until Sentinels report the new master. Null if there was no failover. */
   readonly failoverMs: Range | null;
-  /** Of the runs in which writes did not stop. */
+  /**
+   * Write downtime of the runs in which writes resumed during the failure. Null if there are no such runs.
+   */
   readonly withoutWritesMs: Range | null;
-  /** Acknowledged writes that are gone. */
+  /** Number of acknowledged writes that were lost. */
   readonly lostWrites: Range;
 }
 
@@ -32,38 +37,41 @@ export function rangeOf(values: readonly number[]): Range | null {
   return values.length === 0 ? null : [Math.min(...values), Math.max(...values)];
 }
 
-const isStopped = ({ withoutWrites }: Outcome) => withoutWrites > LOST_FOR_MS / 2;
+const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > LOST_FOR_MS / 2;
 
-/** Half of what the application writes in that time. */
-const MOST_WRITES = LOST_FOR_MS / WRITE_MS / 2;
+/** Half of the client's writes during a failure. Losing more indicates split brain. */
+const SPLIT_BRAIN_LOST_WRITES = LOST_FOR_MS / WRITE_MS / 2;
 
-const isInVain = ({ lost, isEmptied }: Outcome) => lost > MOST_WRITES && !isEmptied;
+const isSplitBrain = ({ lost, isEmptied }: Outcome) => lost > SPLIT_BRAIN_LOST_WRITES && !isEmptied;
 
-/** Writes go on, or go on again, they are kept, and nobody has to do anything. */
+/** True if writes continue or resume, most of them are kept, and no manual recovery is needed. */
 export function isSurvivedIn(outcome: Outcome): boolean {
-  return !(isStopped(outcome) || outcome.isStuck || outcome.isEmptied || isInVain(outcome));
+  return !(haveWritesStopped(outcome) || outcome.isStuck || outcome.isEmptied || isSplitBrain(outcome));
 }
 
-/** @param canReplace whether Sentinels that are left can agree: a failover is then no news of the time after the loss */
-export function fateOf(outcomes: readonly Outcome[], canReplace: boolean): SurvivalSummary {
+/**
+ * @param canFailOver true if the surviving Sentinels can reach agreement. If they cannot, a failover in a run
+ * with stopped writes happened after the failure ended, and is not counted.
+ */
+export function fateOf(outcomes: readonly Outcome[], canFailOver: boolean): SurvivalSummary {
   const failovers = outcomes.flatMap((each) =>
-    each.failover === null || (isStopped(each) && !canReplace) ? [] : [each.failover],
+    each.failover === null || (haveWritesStopped(each) && !canFailOver) ? [] : [each.failover],
   );
-  const going = outcomes.filter((each) => !isStopped(each));
+  const resumed = outcomes.filter((each) => !haveWritesStopped(each));
   return {
     runs: outcomes.length,
     replaced: failovers.length,
-    stopped: outcomes.length - going.length,
+    stopped: outcomes.length - resumed.length,
     stuck: outcomes.filter((each) => each.isStuck).length,
     emptied: outcomes.filter((each) => each.isEmptied).length,
-    inVain: outcomes.filter(isInVain).length,
+    inVain: outcomes.filter(isSplitBrain).length,
     failoverMs: rangeOf(failovers),
-    withoutWritesMs: rangeOf(going.map(({ withoutWrites }) => withoutWrites)),
+    withoutWritesMs: rangeOf(resumed.map(({ withoutWrites }) => withoutWrites)),
     lostWrites: rangeOf(outcomes.map(({ lost }) => Math.round(lost))) ?? [0, 0],
   };
 }
 
-/** {@link isSurvivedIn} every run. */
+/** True if {@link isRunSurvived} holds for every run. */
 export function isSurvived({ stopped, stuck, emptied, inVain }: SurvivalSummary): boolean {
   return stopped + stuck + emptied + inVain === 0;
 }

@@ -1,49 +1,49 @@
-/** Losses that behave alike, as one line; what matters most comes first. */
+/** Groups failures with the same behavior into the rows of the survival table, most severe first. */
 import { isSurvived, type Range, type SurvivalSummary } from './fates.ts';
 import type { Ground, Loss } from './losses.ts';
 import { namesOf } from './names.ts';
 
-/** A loss that was played. */
+/** A failure with the summary of its runs. */
 export interface Played {
   readonly loss: Loss;
   readonly fate: SurvivalSummary;
   readonly isMasterLost: boolean;
-  /** Why nobody can write; null where writes go on. */
+  /** The reason why writes fail. Null if writes continue or the reason is unknown. */
   readonly why: string | null;
 }
 
 export interface Line {
-  /** What is lost, the plainest first; what only adds to one of these is left out. */
+  /** Names of the failures, simplest first. Failures that only extend a listed one are omitted. */
   readonly what: readonly string[];
   readonly isSurvived: boolean;
   readonly isMasterLost: boolean;
   readonly why: string | null;
-  /** Over all losses of the line but those that only add to one that is not survived alone. */
+  /** Totals over the row's failures, excluding double failures that contain a fatal single failure. */
   readonly fate: SurvivalSummary;
   readonly losses: readonly Loss[];
 }
 
-/** Where nothing else is wrong, five seconds of writes are worth a line. */
+/** A survived failure gets a separate row if it loses at least this many writes (five seconds' worth). */
 const MANY_WRITES = 50;
 
-const shareOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
+const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
 
-function behaviourOf({ fate, isMasterLost, why }: Played): string {
+function behaviorKey({ fate, isMasterLost, why }: Played): string {
   const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = fate;
-  const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => shareOf(each, runs));
-  const isDear = isSurvived(fate) && lostWrites[1] >= MANY_WRITES;
-  return [...shares, isDear, isMasterLost, why].join('/');
+  const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => frequencyOf(each, runs));
+  const losesManyWrites = isSurvived(fate) && lostWrites[1] >= MANY_WRITES;
+  return [...shares, losesManyWrites, isMasterLost, why].join('/');
 }
 
-function joined(ranges: readonly (Range | null)[]): Range | null {
-  const known = ranges.filter((range) => range !== null);
-  if (known.length === 0) return null;
-  return [Math.min(...known.map(([from]) => from)), Math.max(...known.map(([, to]) => to))];
+function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
+  const present = ranges.filter((range) => range !== null);
+  if (present.length === 0) return null;
+  return [Math.min(...present.map(([from]) => from)), Math.max(...present.map(([, to]) => to))];
 }
 
-function total(fates: readonly SurvivalSummary[]): SurvivalSummary {
+function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
   const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'inVain') =>
-    fates.reduce((all, fate) => all + fate[figure], 0);
+    summaries.reduce((all, summary) => all + summary[figure], 0);
   return {
     runs: sum('runs'),
     replaced: sum('replaced'),
@@ -51,47 +51,56 @@ function total(fates: readonly SurvivalSummary[]): SurvivalSummary {
     stuck: sum('stuck'),
     emptied: sum('emptied'),
     inVain: sum('inVain'),
-    failoverMs: joined(fates.map(({ failoverMs }) => failoverMs)),
-    withoutWritesMs: joined(fates.map(({ withoutWritesMs }) => withoutWritesMs)),
-    lostWrites: joined(fates.map(({ lostWrites }) => lostWrites)) ?? [0, 0],
+    failoverMs: mergeRanges(summaries.map(({ failoverMs }) => failoverMs)),
+    withoutWritesMs: mergeRanges(summaries.map(({ withoutWritesMs }) => withoutWritesMs)),
+    lostWrites: mergeRanges(summaries.map(({ lostWrites }) => lostWrites)) ?? [0, 0],
   };
 }
 
-/** What one loss does comes before what takes two; all data gone is worse than a cluster out of order, that than no writes. */
-function urgency({ fate, losses, isMasterLost, isSurvived: isFine }: Line): readonly number[] {
+/**
+ * The sort key of a row. Single failures come before double failures. Total data loss ranks above manual
+ * recovery, which ranks above stopped writes.
+ */
+function severityKey({ fate, losses, isMasterLost, isSurvived: isRowSurvived }: Line): readonly number[] {
   const { runs, emptied, inVain, stuck, stopped, replaced } = fate;
-  const fewest = Math.min(...losses.map(({ parts }) => parts.length));
-  const isOfLinks = losses.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
+  const minComponents = Math.min(...losses.map(({ parts }) => parts.length));
+  const involvesLinks = losses.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
   const shares = [emptied, stuck, inVain, stopped, replaced].map((each) => each / runs);
-  const isHurt = Math.min(1, (emptied + stuck + inVain + stopped) / runs);
-  return [isFine ? -3 : -fewest, isOfLinks && !isFine ? 0 : 1, isHurt, ...shares, Number(isMasterLost)];
+  const failedShare = Math.min(1, (emptied + stuck + inVain + stopped) / runs);
+  return [
+    isRowSurvived ? -3 : -minComponents,
+    involvesLinks && !isRowSurvived ? 0 : 1,
+    failedShare,
+    ...shares,
+    Number(isMasterLost),
+  ];
 }
 
-function byUrgency(one: Line, other: Line): number {
-  const [own, others] = [urgency(one), urgency(other)];
-  const place = own.findIndex((value, index) => value !== others[index]);
-  return place < 0 ? 0 : others[place]! - own[place]!;
+function bySeverity(one: Line, other: Line): number {
+  const [key, otherKey] = [severityKey(one), severityKey(other)];
+  const firstDifference = key.findIndex((value, index) => value !== otherKey[index]);
+  return firstDifference < 0 ? 0 : otherKey[firstDifference]! - key[firstDifference]!;
 }
 
-export function linesOf(played: readonly Played[], ground: Ground): Line[] {
-  const alike = new Map<string, Played[]>();
-  const fatal = played.filter(({ loss, fate }) => loss.parts.length === 1 && !isSurvived(fate));
-  // Whatever is lost beside something that is not survived alone changes nothing worth a line.
-  const enoughOf = ({ loss: { parts, form } }: Played) =>
+export function linesOf(results: readonly Played[], topology: Ground): Line[] {
+  const groups = new Map<string, Played[]>();
+  const fatal = results.filter(({ loss, fate }) => loss.parts.length === 1 && !isSurvived(fate));
+  // A double failure that contains a fatal single failure goes into the row of that single failure.
+  const fatalPartOf = ({ loss: { parts, form } }: Played) =>
     fatal.find(({ loss }) => loss.form === form && parts.includes(loss.parts[0]!));
-  for (const each of played) {
-    const behaviour = behaviourOf(enoughOf(each) ?? each);
-    alike.set(behaviour, [...(alike.get(behaviour) ?? []), each]);
+  for (const each of results) {
+    const behavior = behaviorKey(fatalPartOf(each) ?? each);
+    groups.set(behavior, [...(groups.get(behavior) ?? []), each]);
   }
-  const all = played.map(({ loss }) => loss);
-  return [...alike.values()]
+  const allFailures = results.map(({ loss }) => loss);
+  return [...groups.values()]
     .map((members): Line => {
       const { isMasterLost, why } = members[0]!;
-      const telling = members.filter((each) => (enoughOf(each) ?? each) === each);
-      const fate = total(telling.map((each) => each.fate));
-      const losses = members.map(({ loss }) => loss);
-      const what = namesOf(losses, all, ground);
-      return { what, isSurvived: isSurvived(fate), isMasterLost, why, fate, losses };
+      const counted = members.filter((each) => (fatalPartOf(each) ?? each) === each);
+      const summary = sumSummaries(counted.map((each) => each.fate));
+      const failures = members.map(({ loss }) => loss);
+      const what = namesOf(failures, allFailures, topology);
+      return { what, isSurvived: isSurvived(summary), isMasterLost, why, fate: summary, losses: failures };
     })
-    .sort(byUrgency);
+    .sort(bySeverity);
 }

@@ -1,4 +1,7 @@
-/** What a cluster can lose, alone and in twos: processes, machines, the way between two machines, whole data centres. */
+/**
+ * Enumerates the single and double failures of a cluster: processes, machines, links between machines, and
+ * whole sites.
+ */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { onlyWith } from '../../domain/deployment/nodeChanges.ts';
@@ -8,138 +11,157 @@ import { type Group, groupsOf } from '../../simulation/run/groups.ts';
 
 export type PartKind = 'process' | 'machine' | 'link' | 'site';
 
-/** `crash`: it is gone. `silence`: it hangs, or nothing reaches it; the only form in which a link is lost. */
+/**
+ * `crash`: the component is down. `silence`: the component is paused or drops all packets. Links fail only by
+ * `silence`.
+ */
 export type Form = 'crash' | 'silence';
 
 export interface Part {
   readonly kind: PartKind;
-  /** As it is called where no other is like it. */
+  /** The component's own name, as opposed to its role. */
   readonly name: string;
-  /** What is lost; of a link its two ends. */
+  /** The affected nodes: one group, or the two ends of a link. */
   readonly ends: readonly Machine[];
 }
 
 export interface Loss {
-  /** One, or two that are lost at the same instant. */
+  /** One component, or two that fail at the same instant. */
   readonly parts: readonly Part[];
   readonly form: Form;
 }
 
 export interface Ground {
-  /** Each of its boxes is one machine. */
+  /** The deployment, with exactly one host group (`boxes`) per machine. */
   readonly deployment: Deployment;
-  /** What the deployment calls its boxes, by what is in them. */
+  /** The user's names for the host groups, keyed by their sorted node names. */
   readonly names: ReadonlyMap<string, string>;
-  /** Boxes that hold other boxes: racks, data centres. */
+  /** Host groups that contain other host groups, such as racks or data centers. */
   readonly sites: readonly Machine[];
 }
 
-const contentOf = (nodes: readonly string[]) => [...nodes].sort().join(' ');
+const nodeSetKey = (nodes: readonly string[]) => [...nodes].sort().join(' ');
 
-const holds = (outer: readonly string[], inner: readonly string[]) =>
+const isProperSuperset = (outer: readonly string[], inner: readonly string[]) =>
   outer.length > inner.length && inner.every((name) => outer.includes(name));
 
-/** One master with its replicas and its Sentinels, as if they watched nobody else. */
-function onlyGroup(deployment: Deployment, { name: watched, servers, sentinels }: Group): Deployment {
+/**
+ * Reduces the deployment to one master, its replicas and its Sentinels, which then monitor only that master.
+ */
+function onlyGroup(deployment: Deployment, { name: masterName, servers, sentinels }: Group): Deployment {
   return onlyWith(deployment, {
     redis: deployment.redis.filter(({ name }) => servers.includes(name)),
     sentinels: deployment.sentinels
       .filter(({ name }) => sentinels.includes(name))
       .map((node) => {
-        const masters = node.config.masters.filter(({ name }) => name === watched);
+        const masters = node.config.masters.filter(({ name }) => name === masterName);
         return { ...node, config: { ...node.config, masters } };
       }),
   });
 }
 
-/** One for each master that Sentinels watch. */
+/** One topology per monitored master. */
 export function groundsOf(deployment: Deployment): Ground[] {
   const groups = groupsOf(deployment);
-  if (groups.length === 0) return [groundOf(deployment)];
-  return groups.map((group) => groundOf(onlyGroup(deployment, group)));
+  if (groups.length === 0) return [buildTopology(deployment)];
+  return groups.map((group) => buildTopology(onlyGroup(deployment, group)));
 }
 
-/** Where nobody says what is on which machine, a server and a Sentinel share each. */
-function groundOf(deployment: Deployment): Ground {
+/** If the deployment does not assign nodes to machines, each machine gets one server and one Sentinel. */
+function buildTopology(deployment: Deployment): Ground {
   const boxes = [...deployment.boxes].filter(([, nodes]) => nodes.length > 0);
-  const isSite = (nodes: readonly string[]) => boxes.some(([, others]) => holds(nodes, others));
+  const isSite = (nodes: readonly string[]) => boxes.some(([, others]) => isProperSuperset(nodes, others));
   const machines = new Map(boxes.filter(([, nodes]) => !isSite(nodes)));
   return {
     deployment: placed({ ...deployment, boxes: machines }),
-    names: new Map(boxes.map(([name, nodes]) => [contentOf(nodes), name])),
+    names: new Map(boxes.map(([name, nodes]) => [nodeSetKey(nodes), name])),
     sites: boxes.flatMap(([, nodes]) => (isSite(nodes) ? [nodes] : [])),
   };
 }
 
 function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
-  return items.flatMap((one, place) =>
-    items.slice(place + 1).map((other): readonly [Item, Item] => [one, other]),
+  return items.flatMap((one, index) =>
+    items.slice(index + 1).map((other): readonly [Item, Item] => [one, other]),
   );
 }
 
 export function machineName({ names }: Ground, nodes: Machine): string {
-  return names.get(contentOf(nodes)) ?? `the machine of ${nodes[0]}`;
+  return names.get(nodeSetKey(nodes)) ?? `the machine of ${nodes[0]}`;
 }
 
-function partsOf(ground: Ground): Part[] {
-  const { deployment, sites } = ground;
+function componentsOf(topology: Ground): Part[] {
+  const { deployment, sites } = topology;
   const { redis, sentinels } = deployment;
   const machines = machinesOf(deployment);
-  const nameOf = (nodes: Machine) => machineName(ground, nodes);
-  const whole = (kind: PartKind) => (nodes: Machine) => ({ kind, name: nameOf(nodes), ends: [nodes] });
+  const nameOf = (nodes: Machine) => machineName(topology, nodes);
+  const componentOfKind = (kind: PartKind) => (nodes: Machine) => ({
+    kind,
+    name: nameOf(nodes),
+    ends: [nodes],
+  });
   return [
     ...[...redis, ...sentinels].map(({ name }): Part => ({ kind: 'process', name, ends: [[name]] })),
-    ...machines.map(whole('machine')),
+    ...machines.map(componentOfKind('machine')),
     ...pairsOf(machines).map(
       (ends): Part => ({ kind: 'link', name: `the link between ${ends.map(nameOf).join(' and ')}`, ends }),
     ),
-    ...sites.map(whole('site')),
+    ...sites.map(componentOfKind('site')),
   ];
 }
 
-/** Whoever loses a machine loses what is on it, and its links. */
-function isWithin(one: Part, other: Part): boolean {
-  const [lost = []] = other.ends;
-  return other.kind !== 'link' && one.ends.some((nodes) => nodes.every((name) => lost.includes(name)));
+/**
+ * True if the failure of `other` implies that of `one`: a machine takes its processes and links down with it.
+ */
+function isImpliedBy(one: Part, other: Part): boolean {
+  const [failedNodes = []] = other.ends;
+  return other.kind !== 'link' && one.ends.some((nodes) => nodes.every((name) => failedNodes.includes(name)));
 }
 
-const FORMS: readonly Form[] = ['crash', 'silence'];
+const FAILURE_MODES: readonly Form[] = ['crash', 'silence'];
 
-/** Every loss of one, then every loss of two. */
-export function lossesOf(ground: Ground): Loss[] {
-  const parts = partsOf(ground);
-  const pairs = pairsOf(parts).filter(([one, other]) => !isWithin(one, other) && !isWithin(other, one));
-  return [...parts.map((part) => [part]), ...pairs].flatMap((lost) =>
-    FORMS.filter((form) => form === 'silence' || lost.some(({ kind }) => kind !== 'link')).map((form) => ({
-      parts: lost,
-      form,
-    })),
+/** All single failures, followed by all double failures. */
+export function lossesOf(topology: Ground): Loss[] {
+  const parts = componentsOf(topology);
+  const pairs = pairsOf(parts).filter(([one, other]) => !isImpliedBy(one, other) && !isImpliedBy(other, one));
+  return [...parts.map((part) => [part]), ...pairs].flatMap((failed) =>
+    FAILURE_MODES.filter((form) => form === 'silence' || failed.some(({ kind }) => kind !== 'link')).map(
+      (form) => ({
+        parts: failed,
+        form,
+      }),
+    ),
   );
 }
 
-const MISHAPS = {
+const FAULT_KIND_BY_COMPONENT = {
   process: { crash: 'crash', silence: 'pause' },
   machine: { crash: 'power-off', silence: 'isolate' },
   site: { crash: 'power-off', silence: 'isolate' },
   link: { crash: 'cut', silence: 'cut' },
 } as const;
 
-/** So long that whatever lasts as long as the loss is told from what a failover ends. */
+/**
+ * One day: long enough to distinguish an outage that lasts for the whole failure from one that a failover
+ * ends.
+ */
 export const LOST_FOR_MS = 86_400_000;
 
-/** All that is lost is lost at once, and comes back at once. Nodes are named in the order of the deployment, whatever their machine. */
+/**
+ * All components fail at once and come back at once. Nodes are listed in deployment order, regardless of
+ * their machine.
+ */
 export function blowOf({ parts, form }: Loss, deployment: Deployment): FaultInjection {
   const { redis, sentinels } = deployment;
   const names = [...redis, ...sentinels].map(({ name }) => name);
-  const inOrder = (nodes: Machine) => names.filter((name) => nodes.includes(name));
-  const place = ([first = '']: Machine) => names.indexOf(first);
-  const blows = parts.flatMap(({ kind, ends }) => {
-    const victim = ends.map(inOrder).sort((one, other) => place(one) - place(other));
-    return injectionsOf({ mishap: MISHAPS[kind][form] }, victim, LOST_FOR_MS, deployment);
+  const inDeploymentOrder = (nodes: Machine) => names.filter((name) => nodes.includes(name));
+  const indexOfFirst = ([first = '']: Machine) => names.indexOf(first);
+  const injections = parts.flatMap(({ kind, ends }) => {
+    const target = ends.map(inDeploymentOrder).sort((one, other) => indexOfFirst(one) - indexOfFirst(other));
+    return injectionsOf({ mishap: FAULT_KIND_BY_COMPONENT[kind][form] }, target, LOST_FOR_MS, deployment);
   });
   return {
-    begin: blows.flatMap(({ begin }) => begin),
-    end: blows.flatMap(({ end }) => end),
+    begin: injections.flatMap(({ begin }) => begin),
+    end: injections.flatMap(({ end }) => end),
     forMs: LOST_FOR_MS,
   };
 }

@@ -1,107 +1,127 @@
-/** What people call losses: by their roles where all of a kind behave alike, else by their names. */
+/**
+ * Names failures for reports: by role if all failures of that role behave the same, otherwise by component
+ * name.
+ */
 import { firstMaster } from '../../simulation/run/groups.ts';
 import type { Form, Ground, Loss, Part } from './losses.ts';
 
-interface Role {
+interface RoleName {
   readonly one: string;
-  /** Two of them. */
+  /** The name for two components of this role. */
   readonly two: string;
 }
 
-/** A box of a deployment may be a machine, a rack or more: nobody says which. */
-const PLACES = { told: ['box', 'boxes'], assumed: ['machine', 'machines'] } as const;
+/** A user-defined host group may be a machine, a rack or more, so reports call it a "box". */
+const HOST_NOUNS = { told: ['box', 'boxes'], assumed: ['machine', 'machines'] } as const;
 
-function roleOf({ kind, ends, name }: Part, { deployment, names }: Ground): Role {
+function roleOf({ kind, ends, name }: Part, { deployment, names }: Ground): RoleName {
   const master = firstMaster(deployment);
   const hasMaster = ends.some((nodes) => nodes.includes(master));
-  const [place, places] = PLACES[names.size > 0 ? 'told' : 'assumed'];
+  const [host, hosts] = HOST_NOUNS[names.size > 0 ? 'told' : 'assumed'];
   if (kind === 'site') return { one: name, two: name };
   if (kind === 'link')
     return hasMaster
-      ? { one: `a link of the master’s ${place}`, two: `two links of the master’s ${place}` }
-      : { one: `a link between other ${places}`, two: `two links between other ${places}` };
+      ? { one: `a link of the master’s ${host}`, two: `two links of the master’s ${host}` }
+      : { one: `a link between other ${hosts}`, two: `two links between other ${hosts}` };
   if (kind === 'machine')
     return hasMaster
-      ? { one: `the master’s ${place}`, two: '' }
-      : { one: `another ${place}`, two: `two other ${places}` };
+      ? { one: `the master’s ${host}`, two: '' }
+      : { one: `another ${host}`, two: `two other ${hosts}` };
   if (hasMaster) return { one: 'the master', two: '' };
   return deployment.redis.some((node) => node.name === name)
     ? { one: 'a replica', two: 'two replicas' }
     : { one: 'a Sentinel', two: 'two Sentinels' };
 }
 
-function kindOf({ parts }: Loss, ground: Ground): string {
-  const master = firstMaster(ground.deployment);
+function roleNameOf({ parts }: Loss, topology: Ground): string {
+  const master = firstMaster(topology.deployment);
   const weight = ({ kind, ends }: Part) =>
     kind === 'link' ? 2 : ends.some((nodes) => nodes.includes(master)) ? 0 : 1;
   const ordered = [...parts].sort((a, b) => weight(a) - weight(b));
-  const [one, other] = ordered.map((part) => roleOf(part, ground));
+  const [one, other] = ordered.map((part) => roleOf(part, topology));
   if (other === undefined) return one!.one;
   return one!.one === other.one ? one!.two : `${one!.one} and ${other.one}`;
 }
 
-/** What is lost with it, by name: nodes, and links as their ends. */
-function contentOf({ parts }: Loss): readonly string[] {
+/** The identifiers of everything that fails: node names, and each link as its joined ends. */
+function affectedIds({ parts }: Loss): readonly string[] {
   return parts.flatMap(({ kind, ends }) => (kind === 'link' ? [ends.flat().join('|')] : ends.flat()));
 }
 
-const isOfMachines = ({ parts }: Loss) => parts.every(({ kind }) => kind === 'machine' || kind === 'site');
+const isMachineFailure = ({ parts }: Loss) =>
+  parts.every(({ kind }) => kind === 'machine' || kind === 'site');
 
-/** Whoever loses more and is no worse off needs no words of its own; but everybody asks for machines. */
-function isToldBy(loss: Loss, other: Loss): boolean {
-  if (isOfMachines(loss) && (loss.parts.length === 1 || other.parts.length > 1)) return false;
-  const [own, others] = [contentOf(loss), contentOf(other)];
-  return loss.form === other.form && others.length < own.length && others.every((name) => own.includes(name));
+/**
+ * True if `other` is a smaller failure contained in `failure`, which then needs no name of its own. Failures
+ * of whole machines are usually named anyway, because users look for them.
+ */
+function isCoveredBy(failure: Loss, other: Loss): boolean {
+  if (isMachineFailure(failure) && (failure.parts.length === 1 || other.parts.length > 1)) return false;
+  const [ids, otherIds] = [affectedIds(failure), affectedIds(other)];
+  return (
+    failure.form === other.form &&
+    otherIds.length < ids.length &&
+    otherIds.every((name) => ids.includes(name))
+  );
 }
 
-const FORMS: Readonly<Record<Form, readonly [string, string]>> = {
+const MODE_TEXTS: Readonly<Record<Form, readonly [string, string]>> = {
   crash: ['when it crashes', 'when both crash'],
   silence: ['when it falls silent', 'when both fall silent'],
 };
 
-/** Crash and silence of the same may end differently. */
-function withForm(name: string, { parts }: Loss, form: Form): string {
-  const many = parts.filter(({ kind }) => kind !== 'link').length;
-  // A link has but one way to be lost.
-  return many === 0 ? name : `${name}, ${FORMS[form][many - 1]}`;
+/**
+ * Appends the failure mode to a name, because a crash and silence of the same component can end differently.
+ */
+function withMode(name: string, { parts }: Loss, form: Form): string {
+  const nonLinkCount = parts.filter(({ kind }) => kind !== 'link').length;
+  // A link has only one failure mode.
+  return nonLinkCount === 0 ? name : `${name}, ${MODE_TEXTS[form][nonLinkCount - 1]}`;
 }
 
 const hasLink = ({ parts }: Loss) => parts.some(({ kind }) => kind === 'link');
 
-/** @param all every loss that was played */
-export function namesOf(losses: readonly Loss[], all: readonly Loss[], ground: Ground): string[] {
-  const kinds = new Map<string, Loss[]>();
-  const least = losses.filter((loss) => !losses.some((other) => isToldBy(loss, other)));
-  const weight = (loss: Loss) =>
-    4 * loss.parts.length + 2 * Number(hasLink(loss)) + Number(!isOfMachines(loss));
-  const plainest = [...least].sort((a, b) => weight(a) - weight(b));
-  for (const loss of plainest) {
-    const kind = kindOf(loss, ground);
-    kinds.set(kind, [...(kinds.get(kind) ?? []), loss]);
+/**
+ * Names the `failures` of one table row.
+ * @param all every simulated failure
+ */
+export function namesOf(failures: readonly Loss[], all: readonly Loss[], topology: Ground): string[] {
+  const byRole = new Map<string, Loss[]>();
+  const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
+  const weight = (failure: Loss) =>
+    4 * failure.parts.length + 2 * Number(hasLink(failure)) + Number(!isMachineFailure(failure));
+  const simplestFirst = [...minimal].sort((a, b) => weight(a) - weight(b));
+  for (const failure of simplestFirst) {
+    const role = roleNameOf(failure, topology);
+    byRole.set(role, [...(byRole.get(role) ?? []), failure]);
   }
-  return [...kinds].flatMap(([kind, members]) => {
-    const alike = all.filter((loss) => kindOf(loss, ground) === kind);
-    const here = (form?: Form) => (loss: Loss) => form === undefined || loss.form === form;
-    const isWhole = (form?: Form) =>
-      alike.filter(here(form)).every((loss) => losses.includes(loss)) && members.some(here(form));
-    if (isWhole()) return [kind];
-    const forms = (['crash', 'silence'] as const).filter((form) => isWhole(form));
-    if (forms.length === 1 && members.every(here(forms[0]))) return [withForm(kind, members[0]!, forms[0]!)];
-    const names = ownNames(members);
-    return names.length <= MOST_NAMES
+  return [...byRole].flatMap(([role, members]) => {
+    const sameRole = all.filter((failure) => roleNameOf(failure, topology) === role);
+    const hasMode = (form?: Form) => (failure: Loss) => form === undefined || failure.form === form;
+    const coversRole = (form?: Form) =>
+      sameRole.filter(hasMode(form)).every((failure) => failures.includes(failure)) &&
+      members.some(hasMode(form));
+    if (coversRole()) return [role];
+    const modes = (['crash', 'silence'] as const).filter((form) => coversRole(form));
+    if (modes.length === 1 && members.every(hasMode(modes[0])))
+      return [withMode(role, members[0]!, modes[0]!)];
+    const names = componentNames(members);
+    return names.length <= MAX_NAMES
       ? names
-      : [`${kind} (${members.length} of ${alike.length} such losses)`];
+      : [`${role} (${members.length} of ${sameRole.length} such losses)`];
   });
 }
 
-/** More than these are counted. */
-const MOST_NAMES = 1;
+/** Longer lists of component names are replaced by a count. */
+const MAX_NAMES = 1;
 
-function ownNames(members: readonly Loss[]): string[] {
-  const forms = new Map<string, Loss[]>();
-  for (const loss of members) {
-    const name = loss.parts.map((part) => part.name).join(' and ');
-    forms.set(name, [...(forms.get(name) ?? []), loss]);
+function componentNames(members: readonly Loss[]): string[] {
+  const byName = new Map<string, Loss[]>();
+  for (const failure of members) {
+    const name = failure.parts.map((part) => part.name).join(' and ');
+    byName.set(name, [...(byName.get(name) ?? []), failure]);
   }
-  return [...forms].map(([name, own]) => (own.length > 1 ? name : withForm(name, own[0]!, own[0]!.form)));
+  return [...byName].map(([name, group]) =>
+    group.length > 1 ? name : withMode(name, group[0]!, group[0]!.form),
+  );
 }

@@ -1,4 +1,7 @@
-/** How a loss is played: a scenario in which one application writes, and the same luck for every loss. */
+/**
+ * The worker task that simulates one failure, and its scenario with one writing client. All failures use the
+ * same seeds.
+ */
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -12,19 +15,21 @@ import type { Ground } from './losses.ts';
 
 const DATA_BYTES = 100_000_000;
 
-/** Plain data, for any process. */
+/** Plain data, so that it can be sent to a worker process. */
 export interface Task {
-  /** A scenario, as {@link sceneText} writes it. */
+  /** The scenario, serialized by {@link serializeScenario}. */
   readonly cluster: string;
   readonly blow: FaultInjection;
   readonly seed: number;
   readonly runs: number;
-  /** The first run that is not survived is the last one. */
+  /** Stop after the first run that is not survived. */
   readonly isHasty: boolean;
 }
 
-/** Boxes are called otherwise on a {@link Ground}. */
-function withoutBoxes({ network, deployment }: Scenario): Scenario['network'] {
+/**
+ * Expands host group names in network overrides to node names, because a {@link Topology} renames the groups.
+ */
+function expandHostGroups({ network, deployment }: Scenario): Scenario['network'] {
   const nodesOf = (names: readonly string[]) => names.flatMap((name) => deployment.boxes.get(name) ?? [name]);
   const overrides = network.overrides.map((each) => ({
     ...each,
@@ -33,21 +38,24 @@ function withoutBoxes({ network, deployment }: Scenario): Scenario['network'] {
   return { ...network, overrides };
 }
 
-/** The cluster with an application on a machine of its own, on the network of `around`. */
-export function sceneOf({ deployment }: Ground, around: Scenario): Scenario {
-  const { dataset } = around;
+/** Builds the scenario: the cluster, a client on its own machine, and the network and data set of `base`. */
+export function sceneOf({ deployment }: Ground, base: Scenario): Scenario {
+  const { dataset } = base;
   const test = failoverTest(deployment);
   const clients = [{ ...test.clients[0]!, name: APPLICATION, writeUs: 1000 * WRITE_MS }];
-  const scene = { ...test, network: withoutBoxes(around), dataset, clients, timeline: [] };
-  return dataset.keys > 0 ? scene : withData(scene, DATA_BYTES);
+  const scenario = { ...test, network: expandHostGroups(base), dataset, clients, timeline: [] };
+  return dataset.keys > 0 ? scenario : withData(scenario, DATA_BYTES);
 }
 
-/** A blow names all nodes that it hits, so what shares a machine changes no run: it is left out, and equal runs have equal texts. */
-export function sceneText(scene: Scenario): string {
-  return clusterText({ ...scene, deployment: { ...scene.deployment, boxes: new Map() } });
+/**
+ * Omits host groups, so that equal runs serialize equally. An injection names every affected node, so
+ * placement does not change a run.
+ */
+export function sceneText(scenario: Scenario): string {
+  return clusterText({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });
 }
 
-/** What a process does under the name `survive` (`src/ui/cli/worker.ts`). */
+/** Creates the task handler of a `survive` worker process (`src/ui/cli/worker.ts`). */
 export const playing =
   () =>
   ({ cluster, blow, seed, runs, isHasty }: Task): Outcome[] => {

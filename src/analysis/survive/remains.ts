@@ -1,4 +1,7 @@
-/** Who is left after a loss, and whether that is enough by the numbers of the configuration alone, whatever the seed. */
+/**
+ * Works out which nodes survive a failure and whether they are enough, from the configuration alone and
+ * without simulating.
+ */
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { firstMaster, groupsOf } from '../../simulation/run/groups.ts';
@@ -7,52 +10,53 @@ import type { Loss } from './losses.ts';
 
 export interface Survivors {
   readonly isMasterLost: boolean;
-  /** Whether Sentinels that are left, and reach each other, are enough for a failover. */
+  /** True if enough surviving Sentinels can reach each other to perform a failover. */
   readonly canReplace: boolean;
-  /** Why nobody can write, where numbers tell it; null: they do not. */
+  /** The reason why writes must fail. Null if the node counts do not explain an outage. */
   readonly why: string | null;
 }
 
 export function remainsOf({ parts }: Loss, deployment: Deployment): Survivors {
   const [group] = groupsOf(deployment);
   const master = firstMaster(deployment);
-  const gone = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));
-  const cuts = parts.filter(({ kind }) => kind === 'link').map(({ ends }) => ends);
-  const meet = (one: string, other: string) =>
-    !cuts.some(
+  const failedNodes = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));
+  const failedLinks = parts.filter(({ kind }) => kind === 'link').map(({ ends }) => ends);
+  const canReach = (one: string, other: string) =>
+    !failedLinks.some(
       ([a = [], b = []]) => (a.includes(one) && b.includes(other)) || (a.includes(other) && b.includes(one)),
     );
-  const left = (names: readonly string[] = []) => names.filter((name) => !gone.has(name));
-  const most = (names: readonly string[]) =>
-    Math.max(0, ...names.map((one) => names.filter((other) => meet(one, other)).length));
+  const surviving = (names: readonly string[] = []) => names.filter((name) => !failedNodes.has(name));
+  const maxReachable = (names: readonly string[]) =>
+    Math.max(0, ...names.map((one) => names.filter((other) => canReach(one, other)).length));
 
   const sentinels = group?.sentinels ?? [];
-  const agreeing = most(left(sentinels));
+  const reachableSentinels = maxReachable(surviving(sentinels));
   const quorum = Math.max(
     ...deployment.sentinels.flatMap(({ config }) =>
       config.masters.filter(({ name }) => name === group?.name).map((each) => each.quorum),
     ),
     1,
   );
-  const needed = votesNeeded(sentinels.length, quorum);
-  const canReplace = sentinels.length > 0 && agreeing >= needed;
+  const requiredVotes = votesNeeded(sentinels.length, quorum);
+  const canFailOver = sentinels.length > 0 && reachableSentinels >= requiredVotes;
 
-  const isMasterLost = gone.has(master);
-  const servers = left(group?.servers ?? [master]);
+  const isMasterLost = failedNodes.has(master);
+  const servers = surviving(group?.servers ?? [master]);
   const writable = isMasterLost ? servers : [master];
-  const replicasOf = (name: string) => servers.filter((other) => other !== name && meet(name, other)).length;
-  const lacking = deployment.redis
+  const replicasOf = (name: string) =>
+    servers.filter((other) => other !== name && canReach(name, other)).length;
+  const replicaCounts = deployment.redis
     .filter(({ name }) => writable.includes(name))
     .map(({ name, config }) => ({ asked: config.minReplicasToWrite, has: replicasOf(name) }));
 
   const why = () => {
     if (servers.length === 0) return 'no server is left that has the data';
     if (isMasterLost && sentinels.length === 0) return 'there is no Sentinel that could choose a new master';
-    if (isMasterLost && !canReplace)
-      return `${agreeing === 0 ? 'none' : inWords(agreeing)} of ${count(sentinels.length, 'Sentinel')} can still agree on a new master, and it takes ${inWords(needed)}`;
-    return lacking.every(({ asked, has }) => has < asked)
-      ? `too few replicas are left for min-replicas-to-write ${list([...new Set(lacking.map(({ asked }) => String(asked)))])}`
+    if (isMasterLost && !canFailOver)
+      return `${reachableSentinels === 0 ? 'none' : inWords(reachableSentinels)} of ${count(sentinels.length, 'Sentinel')} can still agree on a new master, and it takes ${inWords(requiredVotes)}`;
+    return replicaCounts.every(({ asked, has }) => has < asked)
+      ? `too few replicas are left for min-replicas-to-write ${list([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}`
       : null;
   };
-  return { isMasterLost, canReplace, why: why() };
+  return { isMasterLost, canReplace: canFailOver, why: why() };
 }

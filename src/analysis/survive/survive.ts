@@ -1,4 +1,6 @@
-/** What a cluster survives: every loss of one and of two is played, and changes are tried that would help. */
+/**
+ * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
+ */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -15,7 +17,7 @@ import { blowOf, type Ground, groundsOf, type Loss, lossesOf } from './losses.ts
 import { sceneOf } from './playing.ts';
 import { type Extent, Trials } from './trials.ts';
 
-/** How many losses of a kind there are, and how many of them the cluster survives. */
+/** The number of failures of one size (single or double), and how many of them the cluster survives. */
 export interface Score {
   readonly survived: number;
   readonly all: number;
@@ -28,66 +30,73 @@ export interface Scores {
 
 export interface BetterChange extends Scores {
   readonly text: string;
-  /** Without it, and with as many runs of each loss. */
+  /** The scores without the change, at the same number of runs per failure. */
   readonly before: Scores;
   readonly runs: number;
 }
 
 export interface Survival extends Scores {
   readonly ground: Ground;
-  /** Each loss was played so often, with consecutive seeds from `seed` on. */
+  /** Runs per failure, with consecutive seeds starting at `seed`. */
   readonly runs: number;
   readonly seed: number;
   readonly lines: readonly Line[];
-  /** The cheapest single change that lets it survive more; null: none of those that were tried. */
+  /** The cheapest single change that lets the cluster survive more failures. Null if no candidate does. */
   readonly change: BetterChange | null;
-  /** Some server writes dumps and no log: it comes back with what was in the last one. A run is too short to write any. */
+  /**
+   * True if a server uses RDB without AOF, so that it restarts with its last snapshot. Runs are too short to
+   * reach a save point.
+   */
   readonly hasDumps: boolean;
 }
 
-function scoresOf(played: readonly Played[]): Scores {
-  const score = (parts: number): Score => {
-    const own = played.filter(({ loss }) => loss.parts.length === parts);
-    return { survived: own.filter(({ fate }) => isSurvived(fate)).length, all: own.length };
+function scoresOf(results: readonly Played[]): Scores {
+  const score = (size: number): Score => {
+    const matching = results.filter(({ loss }) => loss.parts.length === size);
+    return { survived: matching.filter(({ fate }) => isSurvived(fate)).length, all: matching.length };
   };
   return { one: score(1), two: score(2) };
 }
 
-const failed = ({ survived, all }: Score) => all - survived;
+const fatalCount = ({ survived, all }: Score) => all - survived;
 
-/** Less than zero: it stops after fewer losses of one, or after as many of those and fewer of two. */
-function compare(a: Scores, b: Scores): number {
-  return failed(a.one) - failed(b.one) || failed(a.two) - failed(b.two);
+/**
+ * Negative if `a` is better: fewer fatal single failures, or equally many and fewer fatal double failures.
+ */
+function compareScores(a: Scores, b: Scores): number {
+  return fatalCount(a.one) - fatalCount(b.one) || fatalCount(a.two) - fatalCount(b.two);
 }
 
-/** The cheapest kind of change that helps; of that kind the one that helps most. */
-async function changeOf(
-  ground: Ground,
-  trials: Trials,
-  { runs: most, stop }: Extent,
+/** Finds the cheapest kind of change that helps, and the most effective change of that kind. */
+async function findBestChange(
+  topology: Ground,
+  runner: Trials,
+  { runs: maxRuns, stop }: Extent,
 ): Promise<BetterChange | null> {
-  const scored = async (on: Ground, losses: readonly Loss[], times: number) =>
-    scoresOf(await trials.play(on, losses, { runs: times, isHasty: true }));
-  const isWhole = ({ one, two }: Scores) => failed(one) + failed(two) === 0;
-  const few = Math.min(most, RUNS_OF_CHANGES);
-  const runs = isWhole(await scored(ground, lossesOf(ground), few)) ? most : few;
-  const current = await scored(ground, lossesOf(ground), runs);
-  if (isWhole(current)) return null;
-  // Without links, each loss once: enough to see what is worth a closer look.
-  const glance = (on: Ground) => scored(on, lossesOf(on).filter(isWithoutLinks), 1);
-  const before = await glance(ground);
+  const evaluate = async (candidateTopology: Ground, failures: readonly Loss[], runsPerFailure: number) =>
+    scoresOf(await runner.play(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
+  const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
+  const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
+  const runs = survivesAll(await evaluate(topology, lossesOf(topology), reducedRuns)) ? maxRuns : reducedRuns;
+  const current = await evaluate(topology, lossesOf(topology), runs);
+  if (survivesAll(current)) return null;
+  // Screening pass: one run per failure, without link failures.
+  const screen = (candidateTopology: Ground) =>
+    evaluate(candidateTopology, lossesOf(candidateTopology).filter(isWithoutLinks), 1);
+  const before = await screen(topology);
   for (const changesOf of CHANGES) {
     const promising: { readonly candidate: Candidate; readonly scores: Scores }[] = [];
-    for (const candidate of changesOf(ground).slice(0, MOST_CANDIDATES)) {
-      const scores = await glance(candidate.ground);
+    for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
+      const scores = await screen(candidate.ground);
       if (stop.aborted) return null;
-      if (compare(scores, before) < 0) promising.push({ candidate, scores });
+      if (compareScores(scores, before) < 0) promising.push({ candidate, scores });
     }
-    promising.sort((a, b) => compare(a.scores, b.scores));
-    for (const { candidate } of promising.slice(0, MOST_CONFIRMED)) {
-      const scores = await scored(candidate.ground, lossesOf(candidate.ground), runs);
+    promising.sort((a, b) => compareScores(a.scores, b.scores));
+    for (const { candidate } of promising.slice(0, MAX_FULLY_EVALUATED)) {
+      const scores = await evaluate(candidate.ground, lossesOf(candidate.ground), runs);
       if (stop.aborted) return null;
-      if (compare(scores, current) < 0) return { text: candidate.text, ...scores, before: current, runs };
+      if (compareScores(scores, current) < 0)
+        return { text: candidate.text, ...scores, before: current, runs };
     }
   }
   return null;
@@ -95,29 +104,34 @@ async function changeOf(
 
 const isWithoutLinks = ({ parts }: Loss) => parts.every(({ kind }) => kind !== 'link');
 
-/** Fewer than of the table, if they show something to mend: what a change is good for shows soon. */
-const RUNS_OF_CHANGES = 5;
-const MOST_CANDIDATES = 24;
-const MOST_CONFIRMED = 2;
+/**
+ * Runs per failure for a candidate change. Few are needed, because improvements show early. If this many show
+ * no fatal failure, the full number is used.
+ */
+const RUNS_PER_CHANGE = 5;
+const MAX_CANDIDATES = 24;
+const MAX_FULLY_EVALUATED = 2;
 
-/** Why nobody takes over in one run of a loss; null where somebody does. */
-function reasonOf(loss: Loss, scene: Scenario, seed: number): NoFailover | null {
-  const blows = [blowOf(loss, scene.deployment)];
-  const scenario = { ...scene, ...timelineOf(scene, blows, seed) };
+/** Explains why one run of a failure had no failover. Null if there was a failover. */
+function findNoFailoverReason(failure: Loss, base: Scenario, seed: number): NoFailover | null {
+  const injections = [blowOf(failure, base.deployment)];
+  const scenario = { ...base, ...timelineOf(base, injections, seed) };
   const [reason] = whyNoFailover(explainRun({ scenario, isDeployment: false, path: '' }, seed));
   return reason === undefined || reason.master === '' ? null : reason;
 }
 
-/** What stands in the way of every failover, whatever the seed, and its mend; null: nothing does. */
-function lastingOf(played: readonly Played[], scene: Scenario, seed: number): string | null {
-  const crash = played.find(({ loss, isMasterLost }) => isMasterLost && loss.parts.length === 1);
+/**
+ * Describes a permanent blocker that prevents failover for every seed, with its fix. Null if there is none.
+ */
+function describePermanentBlocker(results: readonly Played[], base: Scenario, seed: number): string | null {
+  const crash = results.find(({ loss, isMasterLost }) => isMasterLost && loss.parts.length === 1);
   if (crash === undefined || crash.fate.stopped < crash.fate.runs) return null;
-  const lasting = reasonOf(crash.loss, scene, seed)?.lasting ?? null;
-  return lasting && `${lasting.why} (${lasting.at.file}:${lasting.at.line}). ${lasting.mend}`;
+  const blocker = findNoFailoverReason(crash.loss, base, seed)?.lasting ?? null;
+  return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.mend}`;
 }
 
-/** Why an old master that is back cannot follow the new one; null: it can. */
-function shutOut(deployment: Deployment): string | null {
+/** Explains why a returning old master cannot replicate from the new master. Null if it can. */
+function describeAuthLockout(deployment: Deployment): string | null {
   const master = firstMaster(deployment);
   const old = deployment.redis.find(({ name }) => name === master)!;
   const others = deployment.redis.filter((node) => node !== old);
@@ -126,41 +140,42 @@ function shutOut(deployment: Deployment): string | null {
     : null;
 }
 
-/** What neither numbers nor the configuration tell, one run does. */
-function explained(line: Line, scene: Scenario, seed: number): Line {
-  const { why, fate, losses, isMasterLost } = line;
-  if (why === null && fate.stuck > 0 && isMasterLost) return { ...line, why: shutOut(scene.deployment) };
-  if (why !== null || fate.stopped === 0 || !isMasterLost) return line;
-  const reason = reasonOf(losses[0]!, scene, seed);
-  return reason === null ? line : { ...line, why: `with seed ${seed}: ${reason.because}` };
+/** Adds a reason to a row that has none, from the `masterauth` settings or by explaining one run. */
+function withReason(row: Line, base: Scenario, seed: number): Line {
+  const { why, fate, losses, isMasterLost } = row;
+  if (why === null && fate.stuck > 0 && isMasterLost)
+    return { ...row, why: describeAuthLockout(base.deployment) };
+  if (why !== null || fate.stopped === 0 || !isMasterLost) return row;
+  const reason = findNoFailoverReason(losses[0]!, base, seed);
+  return reason === null ? row : { ...row, why: `with seed ${seed}: ${reason.because}` };
 }
 
-/** Each master is judged for itself. Ends early, with what there is, when it is stopped. */
-export async function survive({ scenario }: PreparedRun, extent: Extent): Promise<Survival[]> {
+/** Analyzes each master separately. Returns partial results if `stop` is aborted. */
+export async function survive({ scenario }: PreparedRun, options: Extent): Promise<Survival[]> {
   const survivals: Survival[] = [];
-  for (const ground of groundsOf(scenario.deployment))
-    survivals.push(await survivalOf(ground, scenario, extent));
+  for (const topology of groundsOf(scenario.deployment))
+    survivals.push(await survivalOf(topology, scenario, options));
   return survivals;
 }
 
-async function survivalOf(ground: Ground, scenario: Scenario, extent: Extent): Promise<Survival> {
-  const trials = new Trials(scenario, extent);
-  const { seed, runs } = extent;
-  const played = await trials.play(ground, lossesOf(ground), { runs, isHasty: false });
-  const scores = scoresOf(played);
-  const scene = sceneOf(ground, scenario);
-  const { deployment } = ground;
-  const lasting = lastingOf(played, scene, seed);
-  const told = played.map((each) =>
-    lasting !== null && each.isMasterLost && each.fate.stopped > 0 ? { ...each, why: lasting } : each,
+async function survivalOf(topology: Ground, scenario: Scenario, options: Extent): Promise<Survival> {
+  const runner = new Trials(scenario, options);
+  const { seed, runs } = options;
+  const results = await runner.play(topology, lossesOf(topology), { runs, isHasty: false });
+  const scores = scoresOf(results);
+  const base = sceneOf(topology, scenario);
+  const { deployment } = topology;
+  const blocker = describePermanentBlocker(results, base, seed);
+  const withBlocker = results.map((each) =>
+    blocker !== null && each.isMasterLost && each.fate.stopped > 0 ? { ...each, why: blocker } : each,
   );
   return {
-    ground,
+    ground: topology,
     runs,
     seed,
     ...scores,
-    lines: linesOf(told, ground).map((line) => explained(line, scene, seed)),
-    change: await changeOf(ground, trials, extent),
+    lines: linesOf(withBlocker, topology).map((row) => withReason(row, base, seed)),
+    change: await findBestChange(topology, runner, options),
     hasDumps: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
   };
 }

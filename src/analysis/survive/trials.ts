@@ -1,4 +1,7 @@
-/** Plays losses, and no run twice: clusters that differ in the place of one node have most runs in common. */
+/**
+ * Simulates failures and caches the outcomes. Clusters that differ only in the placement of one node share
+ * most runs.
+ */
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
@@ -10,81 +13,94 @@ import { remainsOf } from './remains.ts';
 
 export interface Extent {
   readonly seed: number;
-  /** Of each loss. */
+  /** Runs per failure. */
   readonly runs: number;
   readonly workers: Workers<Task, Outcome[]>;
   readonly stop: AbortSignal;
-  /** Hears of so many more runs. */
+  /** Called with the number of newly finished runs. */
   readonly progress: (runs: number) => void;
 }
 
-interface Thoroughness {
+interface RunLimits {
   readonly runs: number;
-  /** Only whether a loss is survived is asked: one run in which it is not will do. */
+  /** Stop after the first run that is not survived, for callers that only need a yes or no. */
   readonly isHasty: boolean;
 }
 
-/** Blow, as text → what came of it with the first seed, the next one, and so on. */
-type Memory = Map<string, readonly Outcome[]>;
+/** Maps a serialized injection to its outcomes, in seed order. */
+type OutcomeCache = Map<string, readonly Outcome[]>;
 
-/** A master that is alive and replaced all the same is still there for whoever asks the Sentinel beside it. */
-function whyOf(
+/**
+ * The reason to report for a failure. If a live master was replaced, the Sentinel next to it still directs
+ * clients to the old master.
+ */
+function outageReasonOf(
   { stopped, inVain, replaced }: SurvivalSummary,
   isMasterLost: boolean,
   why: string | null,
 ): string | null {
-  const isBesideNew = replaced > 0 && !isMasterLost;
-  if (inVain > 0 && isBesideNew)
+  const isOldMasterAlive = replaced > 0 && !isMasterLost;
+  if (inVain > 0 && isOldMasterAlive)
     return 'the application still finds the old master, which gives up its data in the end';
   if (stopped === 0) return null;
-  return isBesideNew && why !== null ? `the application still finds the old master, and ${why}` : why;
+  return isOldMasterAlive && why !== null ? `the application still finds the old master, and ${why}` : why;
 }
 
 export class Trials {
-  readonly #around: Scenario;
-  readonly #extent: Extent;
-  readonly #memories = new Map<string, Memory>();
+  readonly #base: Scenario;
+  readonly #options: Extent;
+  readonly #caches = new Map<string, OutcomeCache>();
 
-  constructor(around: Scenario, extent: Extent) {
-    this.#around = around;
-    this.#extent = extent;
+  constructor(base: Scenario, options: Extent) {
+    this.#base = base;
+    this.#options = options;
   }
 
-  async play(ground: Ground, losses: readonly Loss[], how: Thoroughness): Promise<Played[]> {
-    const { deployment } = ground;
-    const blows = losses.map((loss) => JSON.stringify(blowOf(loss, deployment)));
-    const memory = await this.#remember(sceneText(sceneOf(ground, this.#around)), new Set(blows), how);
-    return losses.flatMap((loss, place) => {
-      const outcomes = memory.get(blows[place]!)?.slice(0, how.runs);
-      // It was interrupted.
+  async play(topology: Ground, failures: readonly Loss[], limits: RunLimits): Promise<Played[]> {
+    const { deployment } = topology;
+    const injections = failures.map((failure) => JSON.stringify(blowOf(failure, deployment)));
+    const cache = await this.#fillCache(
+      sceneText(sceneOf(topology, this.#base)),
+      new Set(injections),
+      limits,
+    );
+    return failures.flatMap((failure, index) => {
+      const outcomes = cache.get(injections[index]!)?.slice(0, limits.runs);
+      // The analysis was interrupted before this failure ran.
       if (outcomes === undefined) return [];
-      const { isMasterLost, canReplace, why } = remainsOf(loss, deployment);
-      const fate = fateOf(outcomes, canReplace);
-      return [{ loss, fate, isMasterLost, why: whyOf(fate, isMasterLost, why) }];
+      const { isMasterLost, canReplace, why } = remainsOf(failure, deployment);
+      const summary = fateOf(outcomes, canReplace);
+      return [
+        { loss: failure, fate: summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) },
+      ];
     });
   }
 
-  /** Plays what is not known yet. */
-  async #remember(cluster: string, blows: ReadonlySet<string>, how: Thoroughness): Promise<Memory> {
-    const { workers, seed, stop, progress } = this.#extent;
-    const { runs, isHasty } = how;
-    const memory: Memory = this.#memories.get(cluster) ?? new Map();
-    this.#memories.set(cluster, memory);
-    const known = (blow: string) => memory.get(blow) ?? [];
-    const unknown = [...blows].filter((blow) => {
-      const outcomes = known(blow);
+  /** Simulates the runs that are not cached yet. */
+  async #fillCache(
+    cluster: string,
+    injections: ReadonlySet<string>,
+    limits: RunLimits,
+  ): Promise<OutcomeCache> {
+    const { workers, seed, stop, progress } = this.#options;
+    const { runs, isHasty } = limits;
+    const cache: OutcomeCache = this.#caches.get(cluster) ?? new Map();
+    this.#caches.set(cluster, cache);
+    const cached = (injection: string) => cache.get(injection) ?? [];
+    const uncached = [...injections].filter((injection) => {
+      const outcomes = cached(injection);
       return outcomes.length < runs && (!isHasty || outcomes.every(isSurvivedIn));
     });
-    const tasks = unknown.map((blow): Task => {
-      const { length } = known(blow);
-      return { cluster, blow: JSON.parse(blow), seed: seed + length, runs: runs - length, isHasty };
+    const tasks = uncached.map((injection): Task => {
+      const { length } = cached(injection);
+      return { cluster, blow: JSON.parse(injection), seed: seed + length, runs: runs - length, isHasty };
     });
-    let place = 0;
+    let index = 0;
     for await (const outcomes of workers.results(tasks, stop)) {
-      const blow = unknown[place++]!;
-      memory.set(blow, [...known(blow), ...outcomes]);
+      const injection = uncached[index++]!;
+      cache.set(injection, [...cached(injection), ...outcomes]);
       progress(outcomes.length);
     }
-    return memory;
+    return cache;
   }
 }

@@ -7,8 +7,8 @@ import type { Finding as Cause } from '../explain/explanation.ts';
 import type { Law } from './plan.ts';
 import type { Counterexample } from './work.ts';
 
-/** Which chains of causes belong to a law. */
-function isAbout({ requirement, name }: Law, { kind }: Cause): boolean {
+/** True if this kind of cause can explain a violation of the check. */
+function isRelevant({ requirement, name }: Law, { kind }: Cause): boolean {
   switch (requirement?.expectation.kind) {
     case 'failover':
     case 'failovers':
@@ -24,11 +24,14 @@ function isAbout({ requirement, name }: Law, { kind }: Cause): boolean {
   }
 }
 
-/** Chains of causes of this law; what was in the way of a failover only if there was none. */
-export function causesOf(law: Law, { prepared, seed }: Counterexample): Cause[] {
+/**
+ * The causes that are relevant to a check. Reasons for a missing failover are included only if no failover
+ * happened.
+ */
+export function causesOf(check: Law, { prepared, seed }: Counterexample): Cause[] {
   const all = explainRun(prepared, seed).findings;
   const isPromoted = all.some(({ kind }) => kind === 'failover');
-  return all.filter((cause) => isAbout(law, cause) && !(isPromoted && cause.kind === 'no-failover'));
+  return all.filter((cause) => isRelevant(check, cause) && !(isPromoted && cause.kind === 'no-failover'));
 }
 
 export interface ExplainedCounterexample {
@@ -36,6 +39,9 @@ export interface ExplainedCounterexample {
   readonly causes: readonly Cause[];
 }
 
-export function explainCounterexample(law: Law, found: Counterexample): ExplainedCounterexample {
-  return { document: simulate(found.prepared, found.seed).document, causes: causesOf(law, found) };
+export function explainCounterexample(check: Law, counterexample: Counterexample): ExplainedCounterexample {
+  return {
+    document: simulate(counterexample.prepared, counterexample.seed).document,
+    causes: causesOf(check, counterexample),
+  };
 }

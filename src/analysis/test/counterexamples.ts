@@ -1,4 +1,4 @@
-/** Counterexamples on disk: scenario files, with the commands that play them again. */
+/** Saves counterexamples as scenario files, with the commands that replay them. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readingWords } from '../../domain/deployment/loadOptions.ts';
@@ -12,29 +12,31 @@ import type { Counterexample } from './work.ts';
 export interface SavedCounterexample {
   readonly finding: Finding;
   readonly found: Counterexample;
-  /** Null without random faults: the target itself is the counterexample. */
+  /** Null if no faults were added: the tested scenario is then the counterexample itself. */
   readonly file: string | null;
-  /** The words of the command that shows the violation again. */
+  /** The command line that reproduces the violation. */
   readonly again: readonly string[];
-  /** The words of the command that tells every cause. */
+  /** The command line that explains all causes. */
   readonly explain: readonly string[];
 }
 
-/** Laws that an entry of a scenario's `expect` can state, so that `run` judges them too. */
-const AS_EXPECTATION: Readonly<Record<string, string>> = {
+/** Checks that a scenario's `expect` entry can express, so that `sentinelsim run` evaluates them too. */
+const EXPECTATION_BY_CHECK: Readonly<Record<string, string>> = {
   'no-lost-write': '{ lostWrites: { atMost: 0 } }',
   'takes-over': '{ failover: true }',
 };
 
 function expectationOf({ law, verdict }: Finding): readonly string[] {
-  const yaml = verdict === 'falsified' ? (law.requirement?.yaml ?? AS_EXPECTATION[law.name]) : undefined;
+  const yaml =
+    verdict === 'falsified' ? (law.requirement?.yaml ?? EXPECTATION_BY_CHECK[law.name]) : undefined;
   return yaml === undefined ? [] : [yaml];
 }
 
-function againWords(file: string, finding: Finding, seed: number): readonly string[] {
-  const last = ['--seed', String(seed)];
+function replayArgsOf(file: string, finding: Finding, seed: number): readonly string[] {
+  const trailingArgs = ['--seed', String(seed)];
   const { property } = finding.law;
-  if (property === null || expectationOf(finding).length > 0) return ['sentinelsim', 'run', file, ...last];
+  if (property === null || expectationOf(finding).length > 0)
+    return ['sentinelsim', 'run', file, ...trailingArgs];
   return [
     'sentinelsim',
     'test',
@@ -45,16 +47,23 @@ function againWords(file: string, finding: Finding, seed: number): readonly stri
     'none',
     '--runs',
     '1',
-    ...last,
+    ...trailingArgs,
   ];
 }
 
-/** A run of the target itself is judged by `test`: the target need not expect what was required here. */
-function targetWords({ path, reading = {} }: PreparedRun, { law }: Finding, seed: number): readonly string[] {
-  const last = [...readingWords(reading), '--seed', String(seed)];
-  if (law.property === null && law.requirement === null) return ['sentinelsim', 'run', path, ...last];
-  const which = law.requirement === null ? ['--property', law.name] : ['--require', law.name];
-  return ['sentinelsim', 'test', path, ...which, '--faults', 'none', '--runs', '1', ...last];
+/**
+ * The replay command for the tested scenario itself. It uses `test` where needed, because the scenario's
+ * `expect` may not include the failed check.
+ */
+function targetReplayArgsOf(
+  { path, reading = {} }: PreparedRun,
+  { law }: Finding,
+  seed: number,
+): readonly string[] {
+  const trailingArgs = [...readingWords(reading), '--seed', String(seed)];
+  if (law.property === null && law.requirement === null) return ['sentinelsim', 'run', path, ...trailingArgs];
+  const checkArgs = law.requirement === null ? ['--property', law.name] : ['--require', law.name];
+  return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
 
 function originOf({ space }: SearchPlan): Origin {
@@ -65,7 +74,10 @@ function originOf({ space }: SearchPlan): Origin {
     : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
 }
 
-/** Scenario files in `folder`, one for each counterexample; none when the target itself is the counterexample. */
+/**
+ * Writes one scenario file per counterexample into `folder`. Writes none if the tested scenario is the
+ * counterexample itself.
+ */
 export function saveCounterexamples(
   findings: readonly Finding[],
   plan: SearchPlan,
@@ -73,51 +85,66 @@ export function saveCounterexamples(
 ): SavedCounterexample[] {
   const { space } = plan;
   const names = new Set<string>();
-  /** Seed → a single fault that answers several questions. */
-  const known = new Map<number, SavedCounterexample>();
+  /** Saved counterexamples by seed, so that a single fault that fails several checks is written once. */
+  const savedBySeed = new Map<number, SavedCounterexample>();
   return findings.flatMap((finding): SavedCounterexample[] => {
-    const found = finding.counterexample;
-    if (found === null) return [];
-    const same = space.kind === 'single' ? known.get(found.seed) : undefined;
-    if (same !== undefined) return [{ ...same, finding, found }];
-    const explain = (file: string) => ['sentinelsim', 'explain', file, '--seed', String(found.seed)];
+    const counterexample = finding.counterexample;
+    if (counterexample === null) return [];
+    const existing = space.kind === 'single' ? savedBySeed.get(counterexample.seed) : undefined;
+    if (existing !== undefined) return [{ ...existing, finding, found: counterexample }];
+    const explainArgsOf = (file: string) => [
+      'sentinelsim',
+      'explain',
+      file,
+      '--seed',
+      String(counterexample.seed),
+    ];
     if (space.kind === 'around' && space.kinds.length === 0) {
       return [
         {
           finding,
-          found,
+          found: counterexample,
           file: null,
-          again: targetWords(space.base, finding, found.seed),
-          explain: [...explain(space.base.path), ...readingWords(space.base.reading ?? {})],
+          again: targetReplayArgsOf(space.base, finding, counterexample.seed),
+          explain: [...explainArgsOf(space.base.path), ...readingWords(space.base.reading ?? {})],
         },
       ];
     }
-    const name = nameOf(finding, names);
+    const name = uniqueFileName(finding, names);
     const file = join(folder, `${name}.yaml`);
-    const again = againWords(file, finding, found.seed);
-    const text = counterexampleText(found.prepared.scenario, originOf(plan), folder, {
+    const replayArgs = replayArgsOf(file, finding, counterexample.seed);
+    const text = counterexampleText(counterexample.prepared.scenario, originOf(plan), folder, {
       name,
       about:
-        found.violation === null
+        counterexample.violation === null
           ? `the worst run for "${finding.law.statement}"`
-          : `breaks ${finding.law.name}: ${found.violation}`,
+          : `breaks ${finding.law.name}: ${counterexample.violation}`,
       expect: expectationOf(finding),
-      head: [again.map(quoted).join(' ')],
+      head: [replayArgs.map(quoted).join(' ')],
     });
-    // Not recursive: that never ends in /proc.
+    // No `recursive` option: a recursive mkdir never returns under /proc.
     if (!existsSync(folder)) mkdirSync(folder);
     writeFileSync(file, text);
-    const saved = { finding, found, file, again, explain: explain(file) };
-    known.set(found.seed, saved);
+    const saved: SavedCounterexample = {
+      finding,
+      found: counterexample,
+      file,
+      again: replayArgs,
+      explain: explainArgsOf(file),
+    };
+    savedBySeed.set(counterexample.seed, saved);
     return [saved];
   });
 }
 
-/** A name that no counterexample of this search has: two requirements may differ in marks alone. */
-function nameOf({ law, verdict }: Finding, taken: Set<string>): string {
-  const wanted = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(law.name)}`;
-  let name = wanted;
-  for (let number = 2; taken.has(name); number++) name = `${wanted}-${number}`;
+/**
+ * A file name that is unique within this search. Two requirements can have the same slug if they differ only
+ * in punctuation.
+ */
+function uniqueFileName({ law, verdict }: Finding, taken: Set<string>): string {
+  const baseName = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(law.name)}`;
+  let name = baseName;
+  for (let number = 2; taken.has(name); number++) name = `${baseName}-${number}`;
   taken.add(name);
   return name;
 }

@@ -1,4 +1,6 @@
-/** Which run has which number: drawn from the seed of the search, the same in every process. */
+/**
+ * Generates the runs of a search from its seed and the run index, so that every process gets the same runs.
+ */
 import fc from 'fast-check';
 import { greatest } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -9,18 +11,18 @@ import type { ArbitraryRun } from '../../experiment/arbitraries/printed.ts';
 import { singleFault } from '../../experiment/faults/singleFaults.ts';
 import type { FaultsAround, SearchPlan } from './plan.ts';
 
-const QUIET_EVERY = 8;
-const FAULTS_MS = 30_000;
-/** A run that waits for convergence is not made longer than this. */
-const LONGEST_MS = 600_000;
+const CONVERGENCE_RUN_INTERVAL = 8;
+const FAULT_WINDOW_MS = 30_000;
+/** Maximum duration of a run that is extended to wait for convergence. */
+const MAX_DURATION_MS = 600_000;
 
-/** Some runs end their faults early and wait until the cluster must have converged. */
-function isQuiet(index: number): boolean {
-  return index % QUIET_EVERY === QUIET_EVERY - 1;
+/** Every eighth run ends its faults early and then waits until the cluster must have converged. */
+function isConvergenceRun(index: number): boolean {
+  return index % CONVERGENCE_RUN_INTERVAL === CONVERGENCE_RUN_INTERVAL - 1;
 }
 
-/** The limit of the property `convergence`, with a second to spare. */
-function quietMs({ deployment }: PreparedRun['scenario']): number {
+/** The time limit of the `convergence` property, plus one second. */
+function convergenceMs({ deployment }: PreparedRun['scenario']): number {
   return 91_000 + 2 * greatest(deployment, 'downAfterMs') + 10 * greatest(deployment, 'failoverTimeoutMs');
 }
 
@@ -28,77 +30,84 @@ function endOf({ atUs, verb }: TimelineEntry): number {
   return atUs + ('forUs' in verb ? (verb.forUs ?? 0) : 0);
 }
 
-/** The run with enough time after its last action for the cluster to converge. */
-function waiting(run: ArbitraryRun): ArbitraryRun {
+/** Extends a run so that the cluster has time to converge after the last action. */
+function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
   const { scenario } = run.prepared;
   const lastMs = Math.max(0, ...scenario.timeline.map(endOf)) / 1000;
-  const longMs = Math.min(LONGEST_MS, lastMs + quietMs(scenario));
-  const durationUs = Math.max(scenario.durationUs, longMs * 1000);
+  const durationMs = Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
+  const durationUs = Math.max(scenario.durationUs, durationMs * 1000);
   return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
 }
 
-/** The scenario with these faults in its timeline, or in place of the failover test of a deployment. */
-function around({ base, kinds }: FaultsAround, seed: number, faults: readonly TimelineEntry[]): ArbitraryRun {
+/** Adds faults to the scenario's timeline. For a plain deployment they replace the built-in failover test. */
+function withFaults(
+  { base, kinds }: FaultsAround,
+  seed: number,
+  faults: readonly TimelineEntry[],
+): ArbitraryRun {
   const { scenario, isDeployment, path } = base;
-  const own = isDeployment && kinds.length > 0 ? [] : scenario.timeline;
-  const timeline = [...own, ...faults];
+  const baseTimeline = isDeployment && kinds.length > 0 ? [] : scenario.timeline;
+  const timeline = [...baseTimeline, ...faults];
   return { prepared: { scenario: { ...scenario, timeline }, isDeployment: false, path }, seed };
 }
 
-function runsAround(space: FaultsAround, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
+function randomFaultRuns(space: FaultsAround, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
   const { kinds, maxFaults, base } = space;
-  if (kinds.length === 0) return fc.constant(around(space, seed, []));
-  const untilMs = Math.max(1000, Math.min(FAULTS_MS, Math.floor(base.scenario.durationUs / 2000)));
+  if (kinds.length === 0) return fc.constant(withFaults(space, seed, []));
+  const untilMs = Math.max(1000, Math.min(FAULT_WINDOW_MS, Math.floor(base.scenario.durationUs / 2000)));
   return faultsAround(base.scenario.deployment, { kinds, maxFaults, untilMs, heals }).map((faults) => {
-    const run = around(space, seed, faults);
-    return heals ? waiting(run) : run;
+    const run = withFaults(space, seed, faults);
+    return heals ? withConvergenceTime(run) : run;
   });
 }
 
-function wholeClusters(index: number): fc.Arbitrary<ArbitraryRun> {
-  if (!isQuiet(index)) return clusterOf();
-  return clusterOf({ heals: true, untilMs: FAULTS_MS }).map(waiting);
+function randomClusterRuns(index: number): fc.Arbitrary<ArbitraryRun> {
+  if (!isConvergenceRun(index)) return clusterOf();
+  return clusterOf({ heals: true, untilMs: FAULT_WINDOW_MS }).map(withConvergenceTime);
 }
 
-/** Run number `index`, first of all that it shrinks to. */
+/** The arbitrary for run `index`. Its first value is the run itself, which fast-check can then shrink. */
 export function runsOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryRun> {
   const { space, seed } = plan;
   if (space.kind === 'single') return fc.constant(singleFault(space.base, index, seed + index, false));
   const runs =
     space.kind === 'clusters'
-      ? wholeClusters(index)
-      : runsAround(space, seed + index, plan.questions.length > 0 || isQuiet(index));
+      ? randomClusterRuns(index)
+      : randomFaultRuns(space, seed + index, plan.questions.length > 0 || isConvergenceRun(index));
   return runs.map(({ prepared, ...rest }) => {
-    // In the order of a scenario file, so that the file of a counterexample plays the same run.
+    // Sort like a scenario file, so that a saved counterexample replays the same run.
     const timeline = [...prepared.scenario.timeline].sort((a, b) => a.atUs - b.atUs);
     return { ...rest, prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } } };
   });
 }
 
-/** The same run with more time for what it did not show; null where there is no such run. */
+/**
+ * The same run with more time for a second failover attempt and for recovery. Null unless the search uses
+ * single faults.
+ */
 export function patient({ space, seed }: SearchPlan, index: number): ArbitraryRun | null {
   return space.kind === 'single' ? singleFault(space.base, index, seed + index, true) : null;
 }
 
-/** fast-check takes 32 bits; neighbouring seeds should have nothing in common. */
-function mixed(seed: number): number {
+/** Hashes a seed to the 32 bits that fast-check takes, so that consecutive seeds are uncorrelated. */
+function hashSeed(seed: number): number {
   let bits = (seed ^ Math.floor(seed / 2 ** 32)) | 0;
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
   return bits ^ (bits >>> 16);
 }
 
-/** What fast-check needs to draw run `index` first. */
+/** The fast-check parameters that generate run `index` as the first value. */
 export function drawing({ seed }: SearchPlan, index: number): { seed: number; numRuns: number } {
-  return { seed: mixed(seed + index), numRuns: 1 };
+  return { seed: hashSeed(seed + index), numRuns: 1 };
 }
 
-/** Run number `index` itself. */
+/** Generates run `index`. */
 export function drawn(plan: SearchPlan, index: number): ArbitraryRun {
   let first: ArbitraryRun | null = null;
-  const keep = fc.property(runsOf(plan, index), (run) => {
+  const capture = fc.property(runsOf(plan, index), (run) => {
     first ??= run;
   });
-  fc.check(keep, drawing(plan, index));
+  fc.check(capture, drawing(plan, index));
   return first!;
 }

@@ -1,4 +1,4 @@
-/** What a search is to do, as plain data that other processes can be given. */
+/** The plan of a `sentinelsim test` search, as plain data that can be sent to worker processes. */
 
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -7,39 +7,39 @@ import type { PropertyVerdict } from '../../experiment/requirements/propertyVerd
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
 import { QUESTIONS } from './questions.ts';
 
-/** Random faults around what a user named. */
+/** Random faults added to the user's deployment or scenario. */
 export interface FaultsAround {
   readonly kind: 'around';
   readonly base: PreparedRun;
-  /** Empty: no faults but those of the scenario's own timeline. */
+  /** If empty, only the scenario's own timeline runs. */
   readonly kinds: readonly FaultKind[];
   readonly maxFaults: number;
 }
 
-/** What a search knows of a law that it is handed; {@link JudgeLaws} knows the rest. */
+/** The description of a protocol property. The {@link PropertyEvaluator} holds the logic that checks it. */
 export interface Property {
   readonly name: string;
   readonly statement: string;
-  /** False: people expect it, and a real Sentinel breaks it. */
+  /** False if users commonly expect the property but a real Sentinel violates it. */
   readonly holds: boolean;
-  /** The limit over the configuration, or null. */
+  /** The time limit as a formula over configuration values. Null if the property has no limit. */
   readonly formula: string | null;
 }
 
 export interface SearchPlan {
-  /** What runs are drawn from: each fault alone, random faults, or whole clusters. */
+  /** The search space: single faults, random faults, or random clusters with random faults. */
   readonly space:
     | { readonly kind: 'single'; readonly base: PreparedRun }
     | FaultsAround
     | { readonly kind: 'clusters' };
   readonly seed: number;
-  /** Names of {@link QUESTIONS}. */
+  /** Names of the {@link BUILT_IN_CHECKS} to evaluate. */
   readonly questions: readonly string[];
   readonly properties: readonly Property[];
   readonly requirements: readonly Requirement[];
 }
 
-/** Plays a run, and gives a verdict for each of these laws; the document is made when it is first read. */
+/** Simulates a run and returns one verdict per named property. `document` is built on first access. */
 export type JudgeLaws = (
   prepared: PreparedRun,
   seed: number,
@@ -50,7 +50,10 @@ export type JudgeLaws = (
   readonly simulatedMs: number;
 };
 
-/** A law that the search was handed, a requirement of the user, or neither: a question about their deployment. */
+/**
+ * Anything that a search checks: a protocol property, a user requirement or, if both are null, a built-in
+ * check.
+ */
 export interface Law {
   readonly name: string;
   readonly statement: string;
@@ -58,7 +61,7 @@ export interface Law {
   readonly requirement: Requirement | null;
 }
 
-/** The questions of a plan, its laws, and its requirements. */
+/** The checks of a plan, in this order: built-in checks, properties, requirements. */
 export function lawsOf({ questions, properties, requirements }: SearchPlan): Law[] {
   return [
     ...QUESTIONS.filter(({ name }) => questions.includes(name)).map(({ name, promise }) => ({

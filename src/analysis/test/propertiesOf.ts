@@ -1,4 +1,4 @@
-/** What people hope for of their deployment, as properties for fast-check. */
+/** The built-in checks and user requirements of a deployment, as fast-check properties. */
 import fc from 'fast-check';
 import { type ArbitraryRun, printedRun } from '../../experiment/arbitraries/printed.ts';
 import { singleFault, withApplications } from '../../experiment/faults/singleFaults.ts';
@@ -10,20 +10,21 @@ import { answers, QUESTIONS } from './questions.ts';
 export interface DeploymentProperty {
   readonly name: string;
   readonly statement: string;
-  /** For `fc.assert` or `fc.check`; throws with the violation in words. */
+  /** Pass this to `fc.assert` or `fc.check`. It throws an error that describes the violation. */
   readonly property: fc.IProperty<[ArbitraryRun]>;
 }
 
-const MOST_RUNS = 1_000_000;
+const MAX_RUN_INDEX = 1_000_000;
 
 /**
- * The promises that `sentinelsim test` checks, and limits such as `downtime within 15s`, each over arbitrary single faults.
+ * The built-in pass/fail checks of `sentinelsim test`, and limits such as `downtime within 15s`, each over
+ * arbitrary single faults.
  * @param path a compose file, its folder or a scenario file
- * @throws InputError when the files or a limit cannot be used
+ * @throws InputError if the files or a limit are invalid
  */
 export function propertiesOf(path: string, limits: readonly string[] = []): DeploymentProperty[] {
   const base = withApplications(prepare(path));
-  const runs = fc.noShrink(fc.nat(MOST_RUNS)).map((index) => {
+  const runs = fc.noShrink(fc.nat(MAX_RUN_INDEX)).map((index) => {
     const { prepared, seed } = singleFault(base, index, index, true);
     return printedRun(prepared, seed, { path });
   });

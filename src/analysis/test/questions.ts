@@ -1,4 +1,4 @@
-/** What people ask of their deployment, each answered from what one run tells. */
+/** The built-in checks of `sentinelsim test`. Each one is evaluated on a single run result. */
 import { greatest } from '../../domain/deployment/deployment.ts';
 import type { FinalView, RunDocument } from '../../domain/document/runDocument.ts';
 import { lostWritesOf } from '../../domain/metrics/figures.ts';
@@ -8,128 +8,141 @@ import type { PropertyVerdict } from '../../experiment/requirements/propertyVerd
 import { mastersOf } from '../../simulation/run/groups.ts';
 import { count, list, span } from '../../util/text/numbers.ts';
 
-/** A run and what was done to it. */
-interface Told {
+/** A run result with its scenario and the values that the checks share. */
+interface RunFacts {
   readonly run: RunDocument;
   readonly scenario: Scenario;
-  /** When its faults are over, in ms after time zero; the end of the run for what stays down. */
+  /** When the last fault ends, in ms after time zero. The end of the run if a fault is permanent. */
   readonly overAt: number;
-  /** Spans without an acknowledged write of an application that no fault hits itself; the longest first. */
+  /**
+   * Intervals without an acknowledged write, longest first. Only clients on their own machine count, if there
+   * are any.
+   */
   readonly gaps: readonly (readonly [number, number])[];
 }
 
 export interface Question {
   readonly name: string;
-  /** What people hope for. */
+  /** The expected behavior, in one phrase. */
   readonly promise: string;
-  /** It can be broken; otherwise there is only a figure. */
+  /** True for a pass/fail check, false for a check that only measures a value. */
   readonly isPromise: boolean;
-  judge(told: Told): PropertyVerdict;
+  judge(facts: RunFacts): PropertyVerdict;
 }
 
-const NOT_ASKED: PropertyVerdict = { violation: null, witnessed: false };
+const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
 
-function overAt({ timeline, durationUs }: Scenario): number {
-  const started = new Set(timeline.flatMap(({ verb }) => (verb.do === 'start' ? verb.target : [])));
+function faultsEndMs({ timeline, durationUs }: Scenario): number {
+  const restarted = new Set(timeline.flatMap(({ verb }) => (verb.do === 'start' ? verb.target : [])));
   const endOf = ({ atUs, verb }: TimelineEntry) => {
     const isDown = verb.do === 'kill' || verb.do === 'stop' || verb.do === 'power-off';
-    if (isDown && started.size === 0) return durationUs;
+    if (isDown && restarted.size === 0) return durationUs;
     return atUs + ('forUs' in verb ? (verb.forUs ?? durationUs) : 0);
   };
   return Math.min(durationUs, Math.max(0, ...timeline.map(endOf))) / 1000;
 }
 
-function told(run: RunDocument, scenario: Scenario): Told {
-  const apart = new Set(scenario.clients.filter(({ at }) => at === null).map(({ name }) => name));
+function collectFacts(run: RunDocument, scenario: Scenario): RunFacts {
+  const standaloneClients = new Set(scenario.clients.filter(({ at }) => at === null).map(({ name }) => name));
   const gaps = run.clients
-    .filter(({ name }) => apart.size === 0 || apart.has(name))
+    .filter(({ name }) => standaloneClients.size === 0 || standaloneClients.has(name))
     .flatMap((each) => each.gaps);
   gaps.sort((a, b) => b[1] - b[0] - (a[1] - a[0]));
-  return { run, scenario, overAt: overAt(scenario), gaps };
+  return { run, scenario, overAt: faultsEndMs(scenario), gaps };
 }
 
-/** The span without writes that outlasts the faults, if it is too long for a failover on its way. */
-function blocked({ gaps, overAt: endMs, scenario }: Told) {
+/**
+ * The write outage that outlasts the faults and began too early for a failover to be still in progress. Null
+ * if there is none.
+ */
+function findLastingOutage({ gaps, overAt: endMs, scenario }: RunFacts) {
   const waitMs = 2 * greatest(scenario.deployment, 'downAfterMs');
   return gaps.find(([from, to]) => endMs - from > waitMs && to > endMs) ?? null;
 }
 
-function untilText([from, to]: readonly [number, number], { run, overAt: endMs }: Told): string {
+function outageText([from, to]: readonly [number, number], { run, overAt: endMs }: RunFacts): string {
   if (to < run.durationMs - 1000) return `no write is taken for ${span(to - from)}, until the fault is over`;
   return `no write is taken any more, not even ${span(run.durationMs - endMs)} after the fault is over`;
 }
 
-/** A fault hits a server that was a master to begin with. */
+/** True if a fault targets a server that starts as a master. */
 function isMasterHit({ deployment, timeline }: Scenario): boolean {
   const masters = mastersOf(deployment);
-  const hit = timeline.flatMap(({ verb }) => ('target' in verb ? verb.target : []));
-  return hit.flatMap((name) => deployment.boxes.get(name) ?? [name]).some((name) => masters.includes(name));
+  const targets = timeline.flatMap(({ verb }) => ('target' in verb ? verb.target : []));
+  return targets
+    .flatMap((name) => deployment.boxes.get(name) ?? [name])
+    .some((name) => masters.includes(name));
 }
 
-function takesOver(all: Told): PropertyVerdict {
-  const { run, gaps } = all;
+function checkFailover(facts: RunFacts): PropertyVerdict {
+  const { run, gaps } = facts;
   const [longest] = gaps;
-  if (longest === undefined) return NOT_ASKED;
-  const gap = blocked(all);
-  const isPromoted = run.failovers.some(({ promotedAt }) => promotedAt !== null && promotedAt < all.overAt);
-  const isLeft = gap !== null && !isPromoted && isMasterHit(all.scenario);
-  const violation = isLeft ? `nobody takes over: ${untilText(gap, all)}` : null;
+  if (longest === undefined) return NOT_APPLICABLE;
+  const gap = findLastingOutage(facts);
+  const isPromoted = run.failovers.some(({ promotedAt }) => promotedAt !== null && promotedAt < facts.overAt);
+  const isFailoverMissing = gap !== null && !isPromoted && isMasterHit(facts.scenario);
+  const violation = isFailoverMissing ? `nobody takes over: ${outageText(gap, facts)}` : null;
   return { violation, witnessed: true, value: longest[1] - longest[0] };
 }
 
-function writesGoOn(all: Told): PropertyVerdict {
-  if (all.run.clients.length === 0 || all.overAt === 0) return NOT_ASKED;
-  const gap = blocked(all);
+function checkWritesContinue(facts: RunFacts): PropertyVerdict {
+  if (facts.run.clients.length === 0 || facts.overAt === 0) return NOT_APPLICABLE;
+  const gap = findLastingOutage(facts);
   if (gap === null) return { violation: null, witnessed: true };
-  const refusals = all.run.clients.flatMap(({ refusedAt }) =>
+  const refusals = facts.run.clients.flatMap(({ refusedAt }) =>
     Object.entries(refusedAt).flatMap(([kind, [, last]]) => (last > gap[0] ? [kind] : [])),
   );
-  const answers = refusals.includes('NOREPLICAS') ? 'too few replicas are left (NOREPLICAS), ' : '';
-  return { violation: `writes stop: ${answers}${untilText(gap, all)}`, witnessed: true };
+  const refusalText = refusals.includes('NOREPLICAS') ? 'too few replicas are left (NOREPLICAS), ' : '';
+  return { violation: `writes stop: ${refusalText}${outageText(gap, facts)}`, witnessed: true };
 }
 
-function lostWrites({ run }: Told): PropertyVerdict {
+function measureLostWrites({ run }: RunFacts): PropertyVerdict {
   const value = lostWritesOf(run.clients);
-  return value === null ? NOT_ASKED : { violation: null, witnessed: true, value };
+  return value === null ? NOT_APPLICABLE : { violation: null, witnessed: true, value };
 }
 
 type ServerView = Extract<FinalView, { readonly link: unknown }>;
 
-/** What is missing of one master for each group, all other servers in sync and all Sentinels agreed; null when nothing is. */
-function brokenState({ run, scenario }: Told): string | null {
+/**
+ * Describes how the final state differs from a healthy one: one master per group, all replicas in sync, all
+ * Sentinels in agreement. Null if the state is healthy.
+ */
+function describeUnhealthyState({ run, scenario }: RunFacts): string | null {
   const servers = run.final.filter((view): view is ServerView => 'link' in view);
   const masters = servers.filter(({ role }) => role === 'master').map(({ node }) => node);
   const { sentinels } = scenario.deployment;
   if (masters.length !== mastersOf(scenario.deployment).length)
     return masters.length === 0 ? 'no master' : `${count(masters.length, 'master')}: ${list(masters)}`;
-  const apart = servers
+  const outOfSync = servers
     .filter(({ role, link }) => role === 'replica' && link !== 'up')
     .map(({ node }) => node);
-  if (apart.length > 0) return `${list(apart)} not in sync with a master`;
-  const astray = run.final.flatMap((view) =>
+  if (outOfSync.length > 0) return `${list(outOfSync)} not in sync with a master`;
+  const disagreeing = run.final.flatMap((view) =>
     'configEpoch' in view && !masters.includes(view.master ?? '') ? [view.node] : [],
   );
-  return astray.length === 0 || sentinels.length === 0 ? null : `${list(astray)} with another master in mind`;
+  return disagreeing.length === 0 || sentinels.length === 0
+    ? null
+    : `${list(disagreeing)} with another master in mind`;
 }
 
-const RETURNS: ReadonlySet<string> = new Set([
+const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
   'role-changed',
   'full-resync-done',
   'partial-resync',
   '+switch-master',
 ]);
 
-function comesBack(all: Told): PropertyVerdict {
-  const { run, overAt: endMs } = all;
-  if (endMs >= run.durationMs) return NOT_ASKED;
-  const broken = brokenState(all);
-  if (broken !== null) {
+function checkRecovery(facts: RunFacts): PropertyVerdict {
+  const { run, overAt: endMs } = facts;
+  if (endMs >= run.durationMs) return NOT_APPLICABLE;
+  const problem = describeUnhealthyState(facts);
+  if (problem !== null) {
     return {
-      violation: `the cluster stays broken: ${broken}, ${span(run.durationMs - endMs)} after the fault is over`,
+      violation: `the cluster stays broken: ${problem}, ${span(run.durationMs - endMs)} after the fault is over`,
       witnessed: true,
     };
   }
-  const last = run.events.findLast(({ t, event }) => t > endMs && RETURNS.has(event));
+  const last = run.events.findLast(({ t, event }) => t > endMs && RECOVERY_EVENTS.has(event));
   return { violation: null, witnessed: true, ...(last === undefined ? {} : { value: last.t - endMs }) };
 }
 
@@ -138,21 +151,26 @@ export const QUESTIONS: readonly Question[] = [
     name: 'takes-over',
     promise: 'another server takes over, or it heals',
     isPromise: true,
-    judge: takesOver,
+    judge: checkFailover,
   },
   {
     name: 'writes-go-on',
     promise: 'writes go on with any one node down',
     isPromise: true,
-    judge: writesGoOn,
+    judge: checkWritesContinue,
   },
   {
     name: 'comes-back',
     promise: 'one master has all replicas again, by itself',
     isPromise: true,
-    judge: comesBack,
+    judge: checkRecovery,
   },
-  { name: 'lost-writes', promise: 'acknowledged writes are kept', isPromise: false, judge: lostWrites },
+  {
+    name: 'lost-writes',
+    promise: 'acknowledged writes are kept',
+    isPromise: false,
+    judge: measureLostWrites,
+  },
   {
     name: 'second-master',
     promise: 'never do two masters take writes',
@@ -161,8 +179,8 @@ export const QUESTIONS: readonly Question[] = [
   },
 ];
 
-/** Answers these questions, in their order, from a run of this scenario. */
+/** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
 export function answers(run: RunDocument, scenario: Scenario, names: readonly string[]): PropertyVerdict[] {
-  const all = told(run, scenario);
-  return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ judge }) => judge(all));
+  const facts = collectFacts(run, scenario);
+  return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ judge }) => judge(facts));
 }

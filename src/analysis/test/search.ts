@@ -1,4 +1,7 @@
-/** The search itself: hands out runs, adds up what they say, shrinks what is falsified. */
+/**
+ * The search of `sentinelsim test`: distributes runs to workers, tallies the verdicts, and shrinks failing
+ * runs.
+ */
 
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
@@ -10,20 +13,23 @@ export interface Finding {
   readonly law: Law;
   readonly verdict: 'held' | 'falsified' | 'not tested';
   readonly tally: LawTally;
-  /** Of a requirement on a percentile. */
+  /** The value at the required percentile. Null unless the check is a percentile requirement. */
   readonly ranked: Ranked | null;
-  /** Of what was measured, for a question or a limit. */
+  /** The median of the measured values. Null if the check measured nothing. */
   readonly median: Ranked | null;
   readonly worst: Ranked | null;
-  /** Null when it holds; not shrunk after an interruption. */
+  /**
+   * The failing run, or the worst run of a built-in check. Null if there is neither. Not shrunk if the search
+   * was interrupted.
+   */
   readonly counterexample: Counterexample | null;
 }
 
 export interface Search {
-  /** Runs 0 to `runs` - 1 were played. */
+  /** Number of finished runs; their indexes are 0 to `runs` - 1. */
   readonly runs: number;
   readonly simulatedMs: number;
-  /** Wall-clock time of the runs, and of the shrinking after them. */
+  /** Wall-clock time of the runs, without shrinking. */
   readonly runsMs: number;
   readonly shrinkingMs: number;
   readonly processes: number;
@@ -33,81 +39,96 @@ export interface Search {
 
 export interface Extent {
   readonly runs: number;
-  /** No new run begins after this; null: no limit. */
+  /** No new run starts after this time. Null: no limit. */
   readonly timeMs: number | null;
-  /** Null: one a core. */
+  /** Number of worker processes. Null: one per core. */
   readonly processes: number | null;
-  /** The module of a process (see {@link Workers}). */
+  /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
   readonly judgeLaws: JudgeLaws;
-  /** Called after every task: runs done, and what was found so far in a few words. */
+  /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
 
-/** Tries of one shrinking: enough for a few faults with their times, and some seconds at most. */
-const MOST_TRIES = 500;
+/**
+ * Maximum attempts to shrink one counterexample: enough for a few faults and their times, and a few seconds
+ * at most.
+ */
+const MAX_SHRINK_ATTEMPTS = 500;
 
-function* playing({ runs, timeMs }: Extent): Generator<SearchTask> {
-  const endsAt = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
-  for (let index = 0; index < runs && (index === 0 || performance.now() < endsAt); index++) {
+function* simulationTasks({ runs, timeMs }: Extent): Generator<SearchTask> {
+  const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
+  for (let index = 0; index < runs && (index === 0 || performance.now() < deadline); index++) {
     yield { do: 'play', index };
   }
 }
 
-/** The run to be shrunk: of those that break the law the one with the fewest faults, or the one with the worst value. */
-function shrinking({ law, verdict, tally, worst }: Verdict, place: number, tallies: Tallies) {
+/**
+ * The task that shrinks the violating run with the fewest faults, or the run with the worst value. Empty if
+ * there is nothing to shrink.
+ */
+function shrinkTasks({ law, verdict, tally, worst }: CheckResult, checkIndex: number, tallies: Tallies) {
   const { requirement } = law;
-  const task = (index: number | undefined | null, least: number | null = null) =>
-    index == null ? [] : [{ do: 'shrink' as const, index, law: place, least, tries: MOST_TRIES }];
+  const task = (index: number | undefined | null, minValue: number | null = null) =>
+    index == null ? [] : [{ do: 'shrink' as const, index, checkIndex, minValue, tries: MAX_SHRINK_ATTEMPTS }];
   if (tally.smallest !== null) return task(tally.smallest.index);
   if (requirement === null) return worst === null || worst.value === 0 ? [] : task(worst.index, worst.value);
-  return verdict === 'held' ? [] : task(tallies.smallestBeyond(place, limitOf(requirement.expectation)!));
+  return verdict === 'held'
+    ? []
+    : task(tallies.smallestBeyond(checkIndex, limitOf(requirement.expectation)!));
 }
 
-type Verdict = Omit<Finding, 'counterexample'>;
+type CheckResult = Omit<Finding, 'counterexample'>;
 
-function verdictOf(law: Law, tallies: Tallies, place: number): Verdict {
-  const tally = tallies.of(place);
-  const percentile = law.requirement?.percentile ?? null;
-  const ranked = percentile === null ? null : tallies.percentile(place, percentile);
-  const measured = { median: tallies.percentile(place, 50), worst: tallies.percentile(place, 100) };
-  const limit = law.requirement === null ? null : limitOf(law.requirement.expectation);
+function checkResultOf(check: Law, tallies: Tallies, checkIndex: number): CheckResult {
+  const tally = tallies.of(checkIndex);
+  const percentile = check.requirement?.percentile ?? null;
+  const ranked = percentile === null ? null : tallies.percentile(checkIndex, percentile);
+  const measured = { median: tallies.percentile(checkIndex, 50), worst: tallies.percentile(checkIndex, 100) };
+  const limit = check.requirement === null ? null : limitOf(check.requirement.expectation);
   const exceeds = ranked !== null && limit !== null && ranked.value > limit;
-  if (tally.violations > 0 || exceeds) return { law, tally, ranked, ...measured, verdict: 'falsified' };
-  return { law, tally, ranked, ...measured, verdict: tally.witnesses === 0 ? 'not tested' : 'held' };
+  if (tally.violations > 0 || exceeds)
+    return { law: check, tally, ranked, ...measured, verdict: 'falsified' };
+  return { law: check, tally, ranked, ...measured, verdict: tally.witnesses === 0 ? 'not tested' : 'held' };
 }
 
-/** Searches until all runs are made, time is up or `stop` is given. The findings depend on the plan and the number of runs alone. */
-export async function search(plan: SearchPlan, extent: Extent, stop: AbortSignal): Promise<Search> {
-  const { judgeLaws, worker, processes, progress } = extent;
+/**
+ * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on the plan and
+ * the number of runs.
+ */
+export async function search(plan: SearchPlan, options: Extent, stop: AbortSignal): Promise<Search> {
+  const { judgeLaws, worker, processes, progress } = options;
   const workers = new Workers(performer(plan, judgeLaws), { name: 'test', data: plan }, worker, processes);
   try {
-    const laws = lawsOf(plan);
-    const tallies = new Tallies(laws.length);
+    const checks = lawsOf(plan);
+    const tallies = new Tallies(checks.length);
     const startedAt = performance.now();
-    for await (const result of workers.results(playing(extent), stop)) {
+    for await (const result of workers.results(simulationTasks(options), stop)) {
       if ('outcome' in result) tallies.add(result.outcome);
       progress(tallies.runs, tallies.broken === 0 ? '' : `${tallies.broken} falsified`);
     }
-    const playedAt = performance.now();
-    const verdicts = laws.map((law, place) => verdictOf(law, tallies, place));
-    const tasks = verdicts.flatMap((verdict, place) => shrinking(verdict, place, tallies));
-    const found = new Map<number, Counterexample>();
+    const runsEndedAt = performance.now();
+    const verdicts = checks.map((check, checkIndex) => checkResultOf(check, tallies, checkIndex));
+    const tasks = verdicts.flatMap((verdict, checkIndex) => shrinkTasks(verdict, checkIndex, tallies));
+    const counterexamples = new Map<number, Counterexample>();
     for await (const result of workers.results(tasks, stop)) {
-      if ('found' in result) found.set(result.found.law, result.found);
-      progress(tallies.runs, `shrinking ${tasks.length - found.size} of ${tasks.length}`);
+      if ('found' in result) counterexamples.set(result.found.law, result.found);
+      progress(tallies.runs, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
     }
-    for (const task of tasks.filter(({ law }) => !found.has(law))) {
+    for (const task of tasks.filter(({ checkIndex }) => !counterexamples.has(checkIndex))) {
       const result = workers.here({ ...task, tries: 0 });
-      if ('found' in result) found.set(task.law, result.found);
+      if ('found' in result) counterexamples.set(task.checkIndex, result.found);
     }
     return {
       runs: tallies.runs,
       simulatedMs: tallies.simulatedMs,
-      runsMs: playedAt - startedAt,
-      shrinkingMs: performance.now() - playedAt,
+      runsMs: runsEndedAt - startedAt,
+      shrinkingMs: performance.now() - runsEndedAt,
       processes: workers.count,
-      findings: verdicts.map((verdict, place) => ({ ...verdict, counterexample: found.get(place) ?? null })),
+      findings: verdicts.map((verdict, checkIndex) => ({
+        ...verdict,
+        counterexample: counterexamples.get(checkIndex) ?? null,
+      })),
       interrupted: stop.aborted,
     };
   } finally {

@@ -1,53 +1,56 @@
-/** Makes a timeline plainer than shrinking left it: fewer entries, whole seconds. */
+/** Simplifies a timeline further after fast-check has shrunk it: fewer entries, and whole seconds. */
 
 import { actOf, isRepair } from '../../domain/document/actions/actions.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
 
-/** Whole seconds near a time: the lower one first, unless that would leave a fault no time at all. */
-function rounded(us: number, upFirst = false): number[] {
+/**
+ * The whole seconds below and above a time, lower first. `upFirst` reverses the order, so that a repair does
+ * not move to the start of its fault. Empty if the time is already whole.
+ */
+function wholeSecondsNear(us: number, upFirst = false): number[] {
   if (us % SECOND_US === 0) return [];
   const below = Math.floor(us / SECOND_US) * SECOND_US;
   return upFirst ? [below + SECOND_US, below] : [below, below + SECOND_US];
 }
 
-/** The same entry with its span in whole seconds. */
-function withRoundSpan(verb: Action): Action[] {
-  if (!('forUs' in verb) || verb.forUs === null) return [];
-  return rounded(verb.forUs)
+/** Copies of the action with its duration rounded to whole seconds. */
+function withRoundedDuration(action: Action): Action[] {
+  if (!('forUs' in action) || action.forUs === null) return [];
+  return wholeSecondsNear(action.forUs)
     .filter((forUs) => forUs > 0)
-    .map((forUs) => ({ ...verb, forUs }));
+    .map((forUs) => ({ ...action, forUs }));
 }
 
-function* plainer(timeline: readonly TimelineEntry[]): Generator<readonly TimelineEntry[]> {
-  for (const [place, { atUs, verb }] of timeline.entries()) {
-    yield timeline.toSpliced(place, 1);
-    for (const rounder of rounded(atUs, isRepair(actOf(verb))))
-      yield timeline.with(place, { atUs: rounder, verb });
-    for (const rounder of withRoundSpan(verb)) yield timeline.with(place, { atUs, verb: rounder });
+function* simplerTimelines(timeline: readonly TimelineEntry[]): Generator<readonly TimelineEntry[]> {
+  for (const [index, { atUs, verb }] of timeline.entries()) {
+    yield timeline.toSpliced(index, 1);
+    for (const rounded of wholeSecondsNear(atUs, isRepair(actOf(verb))))
+      yield timeline.with(index, { atUs: rounded, verb });
+    for (const rounded of withRoundedDuration(verb)) yield timeline.with(index, { atUs, verb: rounded });
   }
 }
 
-function inTime(timeline: readonly TimelineEntry[]): readonly TimelineEntry[] {
+function sortByTime(timeline: readonly TimelineEntry[]): readonly TimelineEntry[] {
   return [...timeline].sort((a, b) => a.atUs - b.atUs);
 }
 
-/** The plainest timeline, found step by step, that still `breaks`. At most `mostTries` are tried. */
+/** Greedily finds the simplest timeline for which `stillFails` is true, in at most `maxTries` attempts. */
 export function simplify(
   timeline: readonly TimelineEntry[],
-  breaks: (timeline: readonly TimelineEntry[]) => boolean,
-  mostTries: number,
+  stillFails: (timeline: readonly TimelineEntry[]) => boolean,
+  maxTries: number,
 ): readonly TimelineEntry[] {
   let best = timeline;
   let tries = 0;
-  for (let found = true; found; ) {
-    found = false;
-    for (const candidate of plainer(best)) {
-      if (++tries > mostTries) return best;
-      const sorted = inTime(candidate);
-      if (!breaks(sorted)) continue;
+  for (let hasImproved = true; hasImproved; ) {
+    hasImproved = false;
+    for (const candidate of simplerTimelines(best)) {
+      if (++tries > maxTries) return best;
+      const sorted = sortByTime(candidate);
+      if (!stillFails(sorted)) continue;
       best = sorted;
-      found = true;
+      hasImproved = true;
       break;
     }
   }

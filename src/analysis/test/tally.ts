@@ -1,70 +1,72 @@
-/** Adds up what runs say about laws. The sums do not depend on the order in which the runs come in. */
+/**
+ * Tallies the verdicts of runs for each check. The totals do not depend on the order in which runs arrive.
+ */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 
 export interface RunOutcome {
-  /** The number of the run, from 0. */
+  /** The index of the run, from 0. */
   readonly index: number;
-  /** Entries of its timeline. */
+  /** Number of entries in the run's timeline. */
   readonly faults: number;
-  /** One a law, in the order of the laws. */
+  /** One verdict per check, in the order of the checks. */
   readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
 }
 
-interface Broken {
+interface Violation {
   readonly index: number;
   readonly faults: number;
   readonly violation: string;
 }
 
-interface Tightest {
+interface ClosestToLimit {
   readonly index: number;
   readonly boundMs: number;
   readonly observedMs: number;
-  /** What is left up to the limit, in milliseconds; laws have lower limits too. */
+  /** The distance to the limit, as an absolute value because some limits are lower bounds. */
   readonly roomMs: number;
 }
 
-interface Value {
+interface Measurement {
   readonly value: number;
   readonly index: number;
   readonly faults: number;
 }
 
 export interface LawTally {
-  /** Runs that put it to the test. */
+  /** Number of runs that exercised the check. */
   readonly witnesses: number;
-  /** Runs that broke it. */
+  /** Number of runs that violated the check. */
   readonly violations: number;
-  /** Of the runs that broke it, the one with the lowest number. */
-  readonly first: Broken | null;
-  /** Of the runs that broke it, the one with the fewest faults: shrinking has the least to do. */
-  readonly smallest: Broken | null;
-  /** The time nearest to its limit. */
-  readonly tightest: Tightest | null;
+  /** The violating run with the lowest index. */
+  readonly first: Violation | null;
+  /** The violating run with the fewest faults, which needs the least shrinking. */
+  readonly smallest: Violation | null;
+  /** The run whose observed time came closest to the limit. */
+  readonly tightest: ClosestToLimit | null;
 }
 
 export interface Ranked {
   readonly value: number;
-  /** The run that has it. */
+  /** The index of the run with this value. */
   readonly index: number;
   readonly of: number;
 }
 
-const NOTHING: LawTally = { witnesses: 0, violations: 0, first: null, smallest: null, tightest: null };
+const EMPTY_TALLY: LawTally = { witnesses: 0, violations: 0, first: null, smallest: null, tightest: null };
 
-/** What a search has seen so far. */
+/** The tallies of all checks of a search. */
 export class Tallies {
-  readonly #laws: LawTally[];
-  readonly #values: Value[][];
+  readonly #tallies: LawTally[];
+  readonly #values: Measurement[][];
   #runs = 0;
   #simulatedMs = 0;
 
-  constructor(laws: number) {
-    this.#laws = Array.from({ length: laws }, () => NOTHING);
-    this.#values = Array.from({ length: laws }, () => []);
+  constructor(checkCount: number) {
+    this.#tallies = Array.from({ length: checkCount }, () => EMPTY_TALLY);
+    this.#values = Array.from({ length: checkCount }, () => []);
   }
 
   get runs(): number {
@@ -78,72 +80,82 @@ export class Tallies {
   add(outcome: RunOutcome): void {
     this.#runs++;
     this.#simulatedMs += outcome.simulatedMs;
-    outcome.verdicts.forEach((verdict, law) => {
-      this.#laws[law] = added(this.#laws[law]!, outcome, verdict);
+    outcome.verdicts.forEach((verdict, checkIndex) => {
+      this.#tallies[checkIndex] = addVerdict(this.#tallies[checkIndex]!, outcome, verdict);
       const { value } = verdict;
       const { index, faults } = outcome;
-      if (value !== undefined) this.#values[law]!.push({ value, index, faults });
+      if (value !== undefined) this.#values[checkIndex]!.push({ value, index, faults });
     });
   }
 
-  of(law: number): LawTally {
-    return this.#laws[law]!;
+  of(checkIndex: number): LawTally {
+    return this.#tallies[checkIndex]!;
   }
 
-  /** How many laws have been broken. */
+  /** Number of checks with at least one violation. */
   get broken(): number {
-    return this.#laws.filter(({ violations }) => violations > 0).length;
+    return this.#tallies.filter(({ violations }) => violations > 0).length;
   }
 
-  /** The value of the nearest rank: the least that `percent` of the judged runs do not exceed; null without any. */
-  percentile(law: number, percent: number): Ranked | null {
-    const values = [...this.#values[law]!].sort((a, b) =>
+  /** The nearest-rank percentile of the measured values. Null if there are none. */
+  percentile(checkIndex: number, percent: number): Ranked | null {
+    const values = [...this.#values[checkIndex]!].sort((a, b) =>
       a.value === b.value ? a.index - b.index : a.value < b.value ? -1 : 1,
     );
     const ranked = quantile(values, percent);
     return ranked === undefined ? null : { value: ranked.value, index: ranked.index, of: values.length };
   }
 
-  /** Of the runs whose value exceeds the limit, the one with the fewest faults. */
-  smallestBeyond(law: number, limit: number): number | null {
-    let best: Value | null = null;
-    for (const each of this.#values[law]!) {
+  /**
+   * The index of the run with the fewest faults among those whose value exceeds `limit`. Null if no value
+   * does.
+   */
+  smallestBeyond(checkIndex: number, limit: number): number | null {
+    let best: Measurement | null = null;
+    for (const each of this.#values[checkIndex]!) {
       if (each.value > limit && (best === null || isSmaller(each, best))) best = each;
     }
     return best?.index ?? null;
   }
 }
 
-function added(tally: LawTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): LawTally {
+function addVerdict(tally: LawTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): LawTally {
   const { violation, witnessed, observed } = verdict;
-  const broken = violation === null ? null : { index, faults, violation };
+  const violatingRun = violation === null ? null : { index, faults, violation };
   return {
     witnesses: tally.witnesses + (witnessed ? 1 : 0),
-    violations: tally.violations + (broken === null ? 0 : 1),
-    first: better(tally.first, broken, (a, b) => a.index < b.index),
-    smallest: better(tally.smallest, broken, isSmaller),
-    tightest: better(tally.tightest, observed === undefined ? null : tightestOf(index, observed), isTighter),
+    violations: tally.violations + (violatingRun === null ? 0 : 1),
+    first: pickBetter(tally.first, violatingRun, (a, b) => a.index < b.index),
+    smallest: pickBetter(tally.smallest, violatingRun, isSmaller),
+    tightest: pickBetter(
+      tally.tightest,
+      observed === undefined ? null : closestToLimitOf(index, observed),
+      isTighter,
+    ),
   };
 }
 
-function tightestOf(index: number, { bound, tightest }: NonNullable<PropertyVerdict['observed']>): Tightest {
+function closestToLimitOf(
+  index: number,
+  { bound, tightest }: NonNullable<PropertyVerdict['observed']>,
+): ClosestToLimit {
   return { index, boundMs: bound, observedMs: tightest, roomMs: Math.abs(bound - tightest) };
 }
 
-function better<T>(known: T | null, found: T | null, isBetter: (a: T, b: T) => boolean): T | null {
-  if (known === null || found === null) return known ?? found;
-  return isBetter(found, known) ? found : known;
+function pickBetter<T>(current: T | null, candidate: T | null, isBetter: (a: T, b: T) => boolean): T | null {
+  if (current === null || candidate === null) return current ?? candidate;
+  return isBetter(candidate, current) ? candidate : current;
 }
 
-interface Sized {
+interface RunSize {
   readonly index: number;
   readonly faults: number;
 }
 
-function isSmaller(a: Sized, b: Sized): boolean {
+function isSmaller(a: RunSize, b: RunSize): boolean {
   return a.faults === b.faults ? a.index < b.index : a.faults < b.faults;
 }
 
-function isTighter(a: Tightest, b: Tightest): boolean {
+function isTighter(a: ClosestToLimit, b: ClosestToLimit): boolean {
   return a.roomMs === b.roomMs ? a.index < b.index : a.roomMs < b.roomMs;
 }

@@ -1,4 +1,4 @@
-/** The work of one process of a search: plays runs, judges them, shrinks what breaks a law. */
+/** The worker tasks of a search: simulate and evaluate a run, or shrink a run that violates a check. */
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -11,63 +11,81 @@ import { answers } from './questions.ts';
 import { simplify } from './simplify.ts';
 import type { RunOutcome } from './tally.ts';
 
-/** Plays run `index`, or finds a smaller one that breaks law number `law` too, or comes to as high a value. */
+/**
+ * `play` simulates run `index`. `shrink` looks for a smaller run that also violates check `checkIndex` or, if
+ * `minValue` is set, reaches that value.
+ */
 export type SearchTask =
   | { readonly do: 'play'; readonly index: number }
   | {
       readonly do: 'shrink';
       readonly index: number;
-      readonly law: number;
-      readonly least: number | null;
+      readonly checkIndex: number;
+      readonly minValue: number | null;
       readonly tries: number;
     };
 
 export interface Counterexample {
   readonly law: number;
-  /** The number of the run it was shrunk from. */
+  /** The index of the run that was shrunk. */
   readonly index: number;
   readonly seed: number;
-  /** Null: it breaks nothing, and has the worst value. */
+  /** Null if the run violates nothing and only has the worst value. */
   readonly violation: string | null;
-  /** How often a smaller one was found; null: it was not looked for. */
+  /** Number of successful shrinking steps. Null if shrinking was skipped. */
   readonly shrinks: number | null;
   readonly prepared: PreparedRun;
 }
 
 export type SearchResult = { readonly outcome: RunOutcome } | { readonly found: Counterexample };
 
-const MOST_SIMPLER = 100;
+const MAX_SIMPLIFY_ATTEMPTS = 100;
 
-function judge(plan: SearchPlan, judgeLaws: JudgeLaws, { prepared, seed }: ArbitraryRun): Judged {
+function evaluateRun(
+  plan: SearchPlan,
+  evaluateProperties: JudgeLaws,
+  { prepared, seed }: ArbitraryRun,
+): RunEvaluation {
   const { questions, properties, requirements } = plan;
   const scenario = { ...prepared.scenario, expect: requirements.map(({ expectation }) => expectation) };
   const names = properties.map(({ name }) => name);
-  const run = judgeLaws({ ...prepared, scenario }, seed, names);
+  const run = evaluateProperties({ ...prepared, scenario }, seed, names);
   const verdicts = [
     ...(questions.length === 0 ? [] : answers(run.document, scenario, questions)),
     ...run.verdicts,
-    ...requirements.map((requirement, place) => judgeRequirement(requirement, run.document, place)),
+    ...requirements.map((requirement, index) => judgeRequirement(requirement, run.document, index)),
   ];
   return { verdicts, simulatedMs: run.simulatedMs };
 }
 
-interface Judged {
+interface RunEvaluation {
   readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
 }
 
-/** Run `index` with its verdicts; a question is answered with a no only after a longer wait. */
-function judgeDrawn(plan: SearchPlan, judgeLaws: JudgeLaws, index: number): Judged & { run: ArbitraryRun } {
+/**
+ * Evaluates run `index`. If a built-in check fails, the run is repeated with more time, and that result
+ * counts.
+ */
+function evaluateRunAt(
+  plan: SearchPlan,
+  evaluateProperties: JudgeLaws,
+  index: number,
+): RunEvaluation & { run: ArbitraryRun } {
   const run = drawn(plan, index);
-  const judged = judge(plan, judgeLaws, run);
-  const isNo = judged.verdicts.slice(0, plan.questions.length).some(({ violation }) => violation !== null);
-  const longer = isNo ? patient(plan, index) : null;
-  return longer === null ? { run, ...judged } : { run: longer, ...judge(plan, judgeLaws, longer) };
+  const evaluation = evaluateRun(plan, evaluateProperties, run);
+  const hasFailedBuiltInCheck = evaluation.verdicts
+    .slice(0, plan.questions.length)
+    .some(({ violation }) => violation !== null);
+  const extended = hasFailedBuiltInCheck ? patient(plan, index) : null;
+  return extended === null
+    ? { run, ...evaluation }
+    : { run: extended, ...evaluateRun(plan, evaluateProperties, extended) };
 }
 
-function play(plan: SearchPlan, judgeLaws: JudgeLaws, index: number): RunOutcome {
+function runOutcomeAt(plan: SearchPlan, evaluateProperties: JudgeLaws, index: number): RunOutcome {
   try {
-    const { run, verdicts, simulatedMs } = judgeDrawn(plan, judgeLaws, index);
+    const { run, verdicts, simulatedMs } = evaluateRunAt(plan, evaluateProperties, index);
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     return { index, faults, verdicts, simulatedMs };
   } catch (error) {
@@ -77,16 +95,19 @@ function play(plan: SearchPlan, judgeLaws: JudgeLaws, index: number): RunOutcome
   }
 }
 
-/** The plan with one law alone, so that shrinking pays for nothing else; of a percentile, its limit for a single run. */
-function alone(plan: SearchPlan, law: number): SearchPlan {
+/**
+ * Reduces the plan to one check, so that shrinking evaluates nothing else. A percentile requirement becomes a
+ * limit on each run.
+ */
+function withOnlyCheck(plan: SearchPlan, checkIndex: number): SearchPlan {
   const { questions, properties, requirements } = plan;
-  const without = { ...plan, questions: [], properties: [], requirements: [] };
-  const question = questions[law];
-  if (question !== undefined) return { ...without, questions: [question] };
-  const property = properties[law - questions.length];
-  if (property !== undefined) return { ...without, properties: [property] };
-  const requirement = requirements[law - questions.length - properties.length]!;
-  return { ...without, requirements: [{ ...requirement, percentile: null }] };
+  const empty = { ...plan, questions: [], properties: [], requirements: [] };
+  const builtInCheck = questions[checkIndex];
+  if (builtInCheck !== undefined) return { ...empty, questions: [builtInCheck] };
+  const property = properties[checkIndex - questions.length];
+  if (property !== undefined) return { ...empty, properties: [property] };
+  const requirement = requirements[checkIndex - questions.length - properties.length]!;
+  return { ...empty, requirements: [{ ...requirement, percentile: null }] };
 }
 
 function withTimeline(run: ArbitraryRun, timeline: readonly TimelineEntry[]): ArbitraryRun {
@@ -94,41 +115,47 @@ function withTimeline(run: ArbitraryRun, timeline: readonly TimelineEntry[]): Ar
   return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
 }
 
-/** Without a try it is the run as it was drawn; a single fault is as small as can be. */
+/** Returns the run unshrunk if `tries` is 0, or if it has a single fault and is therefore already minimal. */
 function shrink(
-  whole: SearchPlan,
-  judgeLaws: JudgeLaws,
-  { index, law, least, tries }: SearchTask & { do: 'shrink' },
+  fullPlan: SearchPlan,
+  evaluateProperties: JudgeLaws,
+  { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
-  const plan = alone(whole, law);
-  const verdictOn = (run: ArbitraryRun) => judge(plan, judgeLaws, run).verdicts[0]!;
-  const isFound = (run: ArbitraryRun) => {
+  const plan = withOnlyCheck(fullPlan, checkIndex);
+  const verdictOn = (run: ArbitraryRun) => evaluateRun(plan, evaluateProperties, run).verdicts[0]!;
+  const reproduces = (run: ArbitraryRun) => {
     const { violation, value } = verdictOn(run);
-    return least === null ? violation !== null : value !== undefined && value >= least;
+    return minValue === null ? violation !== null : value !== undefined && value >= minValue;
   };
-  const found = (run: ArbitraryRun, shrinks: number | null): Counterexample => {
+  const toCounterexample = (run: ArbitraryRun, shrinks: number | null): Counterexample => {
     const { prepared, seed } = run;
-    return { law, index, shrinks, violation: verdictOn(run).violation, seed, prepared };
+    return { law: checkIndex, index, shrinks, violation: verdictOn(run).violation, seed, prepared };
   };
   if (tries === 0 || plan.space.kind === 'single')
-    return found(judgeDrawn(whole, judgeLaws, index).run, plan.space.kind === 'single' ? 0 : null);
-  let tried = 0;
-  const holds = fc.property(runsOf(plan, index), (run) => ++tried > tries || !isFound(run));
-  const details = fc.check(holds, drawing(plan, index));
+    return toCounterexample(
+      evaluateRunAt(fullPlan, evaluateProperties, index).run,
+      plan.space.kind === 'single' ? 0 : null,
+    );
+  let attempts = 0;
+  const property = fc.property(runsOf(plan, index), (run) => ++attempts > tries || !reproduces(run));
+  const details = fc.check(property, drawing(plan, index));
   const shrunk = details.counterexample?.[0];
   if (shrunk === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
   const timeline = simplify(
     shrunk.prepared.scenario.timeline,
-    (candidate) => isFound(withTimeline(shrunk, candidate)),
-    MOST_SIMPLER,
+    (candidate) => reproduces(withTimeline(shrunk, candidate)),
+    MAX_SIMPLIFY_ATTEMPTS,
   );
-  return found(withTimeline(shrunk, timeline), details.numShrinks);
+  return toCounterexample(withTimeline(shrunk, timeline), details.numShrinks);
 }
 
-/** A function that carries out the tasks of a plan. */
-export function performer(plan: SearchPlan, judgeLaws: JudgeLaws): (task: SearchTask) => SearchResult {
+/** Creates the function that executes the tasks of a plan. */
+export function performer(
+  plan: SearchPlan,
+  evaluateProperties: JudgeLaws,
+): (task: SearchTask) => SearchResult {
   return (task) =>
     task.do === 'shrink'
-      ? { found: shrink(plan, judgeLaws, task) }
-      : { outcome: play(plan, judgeLaws, task.index) };
+      ? { found: shrink(plan, evaluateProperties, task) }
+      : { outcome: runOutcomeAt(plan, evaluateProperties, task.index) };
 }

@@ -1,25 +1,25 @@
-/** What faults are built of. */
+/** The possible targets of random faults, and small helpers for building timeline entries. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 
 export const MS_US = 1000;
 
-/** The names that a fault can have as its target. */
+/** The names that a fault can target. */
 export interface Places {
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];
   readonly nodes: readonly string[];
   readonly boxes: Deployment['boxes'];
-  /** Nodes and boxes. */
+  /** Every node and every host group. */
   readonly places: readonly Target[];
 }
 
 export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
   const servers = redis.map(({ name }) => name);
-  const watchers = sentinels.map(({ name }) => name);
-  const nodes = [...servers, ...watchers];
-  const places = [...nodes, ...boxes.keys()].map((name) => [name]);
-  return { servers, sentinels: watchers, nodes, boxes, places };
+  const sentinelNames = sentinels.map(({ name }) => name);
+  const nodes = [...servers, ...sentinelNames];
+  const nodesAndGroups = [...nodes, ...boxes.keys()].map((name) => [name]);
+  return { servers, sentinels: sentinelNames, nodes, boxes, places: nodesAndGroups };
 }
 
 export function entry(atMs: number, verb: Action): TimelineEntry {

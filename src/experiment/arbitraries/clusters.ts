@@ -1,4 +1,6 @@
-/** Arbitrary runs: whole clusters with their faults, or faults around a given deployment. */
+/**
+ * Arbitraries for complete runs: random clusters with random faults, or random faults on a given deployment.
+ */
 
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -13,73 +15,76 @@ import { deploymentOf, type TopologyConstraints } from './topologies.ts';
 import { clientsOf, datasetOf, workload } from './workloads.ts';
 
 export interface RunConstraints extends FaultConstraints {
-  /** Simulated after time zero; default 60,000. */
+  /** Simulated time after time zero. Default: 60,000. */
   readonly durationMs?: number;
 }
 
 export interface ClusterConstraints extends TopologyConstraints, RunConstraints {}
 
-const DURATION_MS = 60_000;
-const LARGEST_SEED = 1_000_000;
+const DEFAULT_DURATION_MS = 60_000;
+const MAX_SEED = 1_000_000;
 
-type Drawn = Pick<Scenario, 'deployment' | 'timeline' | 'network' | 'clients' | 'dataset'>;
+type GeneratedParts = Pick<Scenario, 'deployment' | 'timeline' | 'network' | 'clients' | 'dataset'>;
 
-function prepared(drawn: Drawn, durationMs: number): PreparedRun {
+function toPreparedRun(parts: GeneratedParts, durationMs: number): PreparedRun {
   const scenario: Scenario = {
     name: 'arbitrary',
     about: '',
     settleUs: DEFAULT_SETTLE_US,
     durationUs: durationMs * 1000,
     expect: [],
-    ...drawn,
+    ...parts,
   };
   return { scenario, isDeployment: false, path: '(arbitrary)' };
 }
 
-/** Nothing that is drawn knows the deployment, so it shrinks, and the rest stays as it is while the deployment does. */
-function runs(
+/**
+ * The other values are generated independently of the deployment, so they stay unchanged while the deployment
+ * shrinks.
+ */
+function runArbitrary(
   deployments: fc.Arbitrary<Deployment>,
   constraints: RunConstraints,
   origin: PrintedOrigin,
 ): fc.Arbitrary<ArbitraryRun> {
-  const { durationMs = DURATION_MS } = constraints;
+  const { durationMs = DEFAULT_DURATION_MS } = constraints;
   return fc
     .record({
-      // No other seed is plainer.
-      seed: fc.noShrink(fc.nat(LARGEST_SEED)),
+      // No seed is simpler than another, so seeds do not shrink.
+      seed: fc.noShrink(fc.nat(MAX_SEED)),
       network,
       load: workload,
       deployment: deployments,
       faults: faultPlans(constraints),
     })
-    .map(({ faults, deployment, load, seed, network: drawn }) => {
-      // In the order of a scenario file, so that the printed one plays the same run.
+    .map(({ faults, deployment, load, seed, network: networkDraft }) => {
+      // Sort like a scenario file, so that the printed scenario replays the same run.
       const timeline = timelineOf(deployment, faults, constraints).sort((a, b) => a.atUs - b.atUs);
       const clients = clientsOf(deployment, load);
       const plan = {
-        network: networkOf(deployment, drawn, faults.arena === 'calm'),
+        network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
         clients,
         dataset: datasetOf(load),
       };
-      return printedRun(prepared({ deployment, timeline, ...plan }, durationMs), seed, origin);
+      return printedRun(toPreparedRun({ deployment, timeline, ...plan }, durationMs), seed, origin);
     });
 }
 
 /**
- * Runs of this deployment: faults, network, clients and seed vary.
- * @param deployment itself, or the path of its compose file or folder
- * @throws InputError when the files cannot be used
+ * Runs of one deployment with random faults, network, clients and seed.
+ * @param deployment the deployment, or the path of its compose file or folder
+ * @throws InputError if the files are invalid
  */
 export function runOf(
   deployment: Deployment | string,
   constraints: RunConstraints = {},
 ): fc.Arbitrary<ArbitraryRun> {
-  if (typeof deployment !== 'string') return runs(fc.constant(deployment), constraints, 'given');
-  const read = prepare(deployment).scenario.deployment;
-  return runs(fc.constant(read), constraints, { path: deployment });
+  if (typeof deployment !== 'string') return runArbitrary(fc.constant(deployment), constraints, 'given');
+  const loaded = prepare(deployment).scenario.deployment;
+  return runArbitrary(fc.constant(loaded), constraints, { path: deployment });
 }
 
-/** Whole clusters with their faults: topology, configuration, network, clients, timeline and seed vary. */
+/** Runs with a random topology, configuration, network, clients, timeline and seed. */
 export function clusterOf(constraints: ClusterConstraints = {}): fc.Arbitrary<ArbitraryRun> {
-  return runs(deploymentOf(constraints), constraints, 'drawn');
+  return runArbitrary(deploymentOf(constraints), constraints, 'drawn');
 }

@@ -1,4 +1,4 @@
-/** Faults that an operator makes at the command line of a node. */
+/** Random faults that an operator causes by sending a command to a node. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -7,7 +7,7 @@ import { at, entry, type Places } from './building.ts';
 import type { Draft } from './drafts.ts';
 import type { FaultKind } from './kinds.ts';
 
-const LONGEST_SLEEP_MS = 8000;
+const MAX_SLEEP_MS = 8000;
 
 type CommandKind = Extract<
   FaultKind,
@@ -24,7 +24,7 @@ type CommandKind = Extract<
   | 'crash-after'
 >;
 
-const SETTINGS: readonly (readonly [string, string])[] = [
+const SERVER_SETTINGS: readonly (readonly [string, string])[] = [
   ['min-replicas-to-write', '1'],
   ['min-replicas-to-write', '0'],
   ['min-replicas-to-write', '2'],
@@ -37,7 +37,7 @@ const SETTINGS: readonly (readonly [string, string])[] = [
   ['repl-backlog-size', '16384'],
 ];
 
-const WATCH_SETTINGS: readonly (readonly [string, string])[] = [
+const SENTINEL_SETTINGS: readonly (readonly [string, string])[] = [
   ['down-after-milliseconds', '1000'],
   ['down-after-milliseconds', '8000'],
   ['failover-timeout', '5000'],
@@ -47,19 +47,19 @@ const WATCH_SETTINGS: readonly (readonly [string, string])[] = [
   ['quorum', '2'],
 ];
 
-const SAVES = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE']] as const;
+const SAVE_COMMANDS = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE']] as const;
 const CLIENT_TYPES = ['normal', 'replica', 'master', 'pubsub'] as const;
-const CRASHES = ['crash-after-election', 'crash-after-promotion'] as const;
+const SIMULATED_FAILURES = ['crash-after-election', 'crash-after-promotion'] as const;
 
-function mastersOf({ sentinels }: Deployment): readonly MonitoredMaster[] {
+function monitoredMastersOf({ sentinels }: Deployment): readonly MonitoredMaster[] {
   return sentinels[0]?.config.masters ?? [];
 }
 
-/** What makes a record that was removed what it was. */
-function watchedAgain(sentinel: string, master: MonitoredMaster, atMs: number): TimelineEntry[] {
+/** The commands that make a Sentinel monitor a removed master again, with its original settings. */
+function monitorAgain(sentinel: string, master: MonitoredMaster, atMs: number): TimelineEntry[] {
   const { name, host, port, quorum, downAfterMs, failoverTimeoutMs, authPass } = master;
-  const command = (...words: string[]) =>
-    entry(atMs, { do: 'command', target: [sentinel], words: ['SENTINEL', ...words] });
+  const command = (...args: string[]) =>
+    entry(atMs, { do: 'command', target: [sentinel], words: ['SENTINEL', ...args] });
   return [
     command('MONITOR', name, host, String(port), String(quorum)),
     command('SET', name, 'down-after-milliseconds', String(downAfterMs)),
@@ -68,8 +68,8 @@ function watchedAgain(sentinel: string, master: MonitoredMaster, atMs: number): 
   ];
 }
 
-/** A server with the one that it follows, as the files say it. */
-function rootOf(server: string, { redis, aliases }: Deployment): string {
+/** The master at the top of a server's replication chain, according to the config files. */
+function rootMasterOf(server: string, { redis, aliases }: Deployment): string {
   let root = server;
   for (let steps = 0; steps < redis.length; steps++) {
     const host = redis.find(({ name }) => name === root)?.config.replicaof?.host;
@@ -79,56 +79,61 @@ function rootOf(server: string, { redis, aliases }: Deployment): string {
   return root;
 }
 
-/** Within the group: who is told to follow another master takes two groups for one, and no Sentinel parts them again. */
-function replicaOf(server: string, draft: Draft, deployment: Deployment): string[] {
-  const root = rootOf(server, deployment);
-  const others = deployment.redis.filter(({ name }) => name !== server && rootOf(name, deployment) === root);
+/**
+ * Picks the new master from the server's own group. Replicating from another group would merge the two, and
+ * Sentinel never separates them again.
+ */
+function replicaofCommand(server: string, draft: Draft, deployment: Deployment): string[] {
+  const root = rootMasterOf(server, deployment);
+  const others = deployment.redis.filter(
+    ({ name }) => name !== server && rootMasterOf(name, deployment) === root,
+  );
   if (draft.extra % 2 === 0 || others.length === 0) return ['REPLICAOF', 'NO', 'ONE'];
   const { name, config } = at(others, draft.other);
   return ['REPLICAOF', name, String(config.port)];
 }
 
-/** The entries of one fault that is a command. */
+/** The timeline entries of one command fault. */
 export function buildCommand(
   kind: CommandKind,
   draft: Draft,
   deployment: Deployment,
-  places: Places,
+  targets: Places,
 ): TimelineEntry[] {
-  const server: Target = [at(places.servers, draft.node)];
-  const sentinel: Target = [at(places.sentinels, draft.node)];
-  const master = at(mastersOf(deployment), draft.other);
+  const server: Target = [at(targets.servers, draft.node)];
+  const sentinel: Target = [at(targets.sentinels, draft.node)];
+  const master = at(monitoredMastersOf(deployment), draft.other);
   const send = (target: Target, ...words: string[]) => entry(draft.atMs, { do: 'command', target, words });
-  const started = (target: Target) => entry(draft.atMs + draft.forMs, { do: 'start', target });
+  const restart = (target: Target) => entry(draft.atMs + draft.forMs, { do: 'start', target });
   switch (kind) {
     case 'sleep':
-      return [send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, LONGEST_SLEEP_MS) / SECOND_MS))];
+      return [send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, MAX_SLEEP_MS) / SECOND_MS))];
     case 'failover':
       return [send(sentinel, 'SENTINEL', 'FAILOVER', master.name)];
     case 'shutdown': {
       const down = send(server, 'SHUTDOWN', draft.extra % 2 === 0 ? 'NOSAVE' : 'SAVE', 'NOW');
-      return draft.stays ? [down] : [down, started(server)];
+      return draft.staysDown ? [down] : [down, restart(server)];
     }
     case 'save':
-      return [send(server, ...at(SAVES, draft.extra))];
+      return [send(server, ...at(SAVE_COMMANDS, draft.extra))];
     case 'client-kill':
       return [send(server, 'CLIENT', 'KILL', 'TYPE', at(CLIENT_TYPES, draft.extra))];
     case 'config-set':
-      return [send(server, 'CONFIG', 'SET', ...at(SETTINGS, draft.extra))];
+      return [send(server, 'CONFIG', 'SET', ...at(SERVER_SETTINGS, draft.extra))];
     case 'replicaof':
-      return [send(server, ...replicaOf(server[0]!, draft, deployment))];
+      return [send(server, ...replicaofCommand(server[0]!, draft, deployment))];
     case 'set':
-      return [send(sentinel, 'SENTINEL', 'SET', master.name, ...at(WATCH_SETTINGS, draft.extra))];
+      return [send(sentinel, 'SENTINEL', 'SET', master.name, ...at(SENTINEL_SETTINGS, draft.extra))];
     case 'reset':
       return [send(sentinel, 'SENTINEL', 'RESET', master.name)];
     case 'remove':
       return [
         send(sentinel, 'SENTINEL', 'REMOVE', master.name),
-        ...watchedAgain(sentinel[0]!, master, draft.atMs + draft.forMs),
+        ...monitorAgain(sentinel[0]!, master, draft.atMs + draft.forMs),
       ];
     case 'crash-after': {
-      const armed = send(sentinel, 'SENTINEL', 'SIMULATE-FAILURE', at(CRASHES, draft.extra));
-      return draft.stays ? [armed] : [armed, started(sentinel)];
+      const armed = send(sentinel, 'SENTINEL', 'SIMULATE-FAILURE', at(SIMULATED_FAILURES, draft.extra));
+      return draft.staysDown ? [armed] : [armed, restart(sentinel)];
     }
   }
 }

@@ -1,9 +1,15 @@
-/** Faults as numbers that know no deployment: they shrink on their own, whatever they are built for. */
+/**
+ * Fault drafts: faults as plain numbers that do not depend on a deployment, so they shrink independently of
+ * it.
+ */
 import fc from 'fast-check';
 import { type DrawnArena, FAULT_KINDS, type FaultKind } from './kinds.ts';
 import { momentMs } from './moments.ts';
 
-/** Numbers that become one fault; all of them shrink towards 0. */
+/**
+ * The numbers that define one fault; all shrink towards 0. `pick` selects the kind, `node` and `other` the
+ * targets, and `extra` any further parameter.
+ */
 export interface Draft {
   readonly pick: number;
   readonly atMs: number;
@@ -11,54 +17,62 @@ export interface Draft {
   readonly node: number;
   readonly other: number;
   readonly extra: number;
-  readonly stays: boolean;
+  readonly staysDown: boolean;
 }
 
-/** Faults, and how this run weighs the kinds. */
+/** The fault drafts of one run, with the run's weights for the fault kinds. */
 export interface Plan {
   readonly drafts: readonly Draft[];
-  /** Swarm: each run weighs the kinds in its own way, and leaves some out. */
+  /** Swarm testing: each run has its own weight per fault kind, and a weight of 0 excludes the kind. */
   readonly weights: readonly number[];
-  /** Its faults are of kinds that leave the run in this arena. */
-  readonly arena: DrawnArena;
+  /** The run uses only fault kinds that keep this precondition true. */
+  readonly precondition: DrawnArena;
 }
 
 export const LONGEST_MS = 25_000;
-const MOST_PICK = 9999;
-/** Drawn more often than others: most laws are about what follows. */
-const MOST_TELLING: FaultKind = 'kill-master';
+const MAX_PICK = 9999;
+/** Generated more often than other kinds, because most properties concern what follows a master crash. */
+const FAVORED_KIND: FaultKind = 'kill-master';
 
-function draftOf(untilMs: number): fc.Arbitrary<Draft> {
-  // Every success tries what stands before it anew, so what resists stands last.
+function faultDraftArbitrary(untilMs: number): fc.Arbitrary<Draft> {
+  // After each successful shrink, fast-check retries the earlier fields, so the hardest to shrink come last.
   return fc.record({
-    stays: fc.boolean(),
+    staysDown: fc.boolean(),
     other: fc.nat(999),
     extra: fc.nat(999),
     node: fc.nat(999),
-    pick: fc.nat(MOST_PICK),
+    pick: fc.nat(MAX_PICK),
     forMs: momentMs(LONGEST_MS),
     atMs: momentMs(untilMs),
   });
 }
 
-/** Plans of up to `maxFaults` faults that begin in `0 .. untilMs`, of so many kinds. */
-export function planOf(kinds: number, untilMs: number, maxFaults: number): fc.Arbitrary<Plan> {
-  // No counterexample shows its weights, so they need not shrink.
-  const weights = fc.noShrink(fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kinds, maxLength: kinds }));
-  // Whoever names kinds wants them all.
-  const arenas: DrawnArena[] =
-    kinds === FAULT_KINDS.length ? ['always', 'always', 'unattended', 'calm'] : ['always'];
-  const arena = fc.noShrink(fc.constantFrom(...arenas));
-  return fc.record({ arena, weights, drafts: fc.array(draftOf(untilMs), { maxLength: maxFaults }) });
+/** Plans with up to `maxFaults` faults that begin in `0 .. untilMs`, chosen from `kindCount` kinds. */
+export function planOf(kindCount: number, untilMs: number, maxFaults: number): fc.Arbitrary<Plan> {
+  // Counterexamples do not show the weights, so they need not shrink.
+  const weights = fc.noShrink(
+    fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kindCount, maxLength: kindCount }),
+  );
+  // If the caller selects specific kinds, no precondition may exclude any of them.
+  const preconditions: DrawnArena[] =
+    kindCount === FAULT_KINDS.length ? ['always', 'always', 'unattended', 'calm'] : ['always'];
+  const precondition = fc.noShrink(fc.constantFrom(...preconditions));
+  return fc.record({
+    precondition,
+    weights,
+    drafts: fc.array(faultDraftArbitrary(untilMs), { maxLength: maxFaults }),
+  });
 }
 
-/** The kind of a draft: a smaller pick never gives a later kind. */
+/** Selects the fault kind of a draft. A smaller `pick` never gives a later kind. */
 export function kindOf({ pick }: Draft, weights: readonly number[], kinds: readonly FaultKind[]): FaultKind {
-  const own = kinds.map((kind, index) => weights[index % weights.length]! * (kind === MOST_TELLING ? 4 : 1));
-  const sum = own.reduce((all, weight) => all + weight, 0);
-  if (sum === 0) return kinds[Math.floor((pick * kinds.length) / (MOST_PICK + 1))]!;
-  let rest = (pick * sum) / (MOST_PICK + 1);
-  const index = own.findIndex((weight) => {
+  const kindWeights = kinds.map(
+    (kind, index) => weights[index % weights.length]! * (kind === FAVORED_KIND ? 4 : 1),
+  );
+  const sum = kindWeights.reduce((all, weight) => all + weight, 0);
+  if (sum === 0) return kinds[Math.floor((pick * kinds.length) / (MAX_PICK + 1))]!;
+  let rest = (pick * sum) / (MAX_PICK + 1);
+  const index = kindWeights.findIndex((weight) => {
     rest -= weight;
     return rest < 0;
   });

@@ -1,46 +1,54 @@
-/** The phase between chaos and quiet: what faults have left is undone. */
+/**
+ * The healing phase between the chaos and quiet phases of a random run, which undoes all remaining faults.
+ */
 
 import { actOf, endsProcess } from '../../domain/document/actions/actions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entry, MS_US } from './building.ts';
 
-/** A graceful stop that is refused ends with the grace period, later than its own start came. */
+/**
+ * A refused graceful stop ends only with the grace period, which can be after the node's scheduled restart.
+ */
 const GRACE_MS = 11_000;
-/** How long after the last fault the healing may take. */
+/** Maximum duration of the healing phase after the last fault. */
 export const HEALING_MS = 40_000;
 
-/** Whom this may leave down. */
-function downed({ verb }: TimelineEntry): readonly string[] {
+/** The targets that this entry may leave down. */
+function targetsLeftDown({ verb }: TimelineEntry): readonly string[] {
   const isCommand = verb.do === 'command';
-  const ends = isCommand && (verb.words[0] === 'SHUTDOWN' || verb.words[1] === 'SIMULATE-FAILURE');
-  return 'target' in verb && (ends || endsProcess(actOf(verb))) ? verb.target : [];
+  const isFatalCommand = isCommand && (verb.words[0] === 'SHUTDOWN' || verb.words[1] === 'SIMULATE-FAILURE');
+  return 'target' in verb && (isFatalCommand || endsProcess(actOf(verb))) ? verb.target : [];
 }
 
-function isSlow({ do: does }: Action): boolean {
-  return does === 'stop' || does === 'command';
+function mayStopLate({ do: actionName }: Action): boolean {
+  return actionName === 'stop' || actionName === 'command';
 }
 
-/** Entries that end what the faults of this timeline may leave when all of them are over at `atMs`; as few as can be. */
+/**
+ * The fewest entries that undo everything the timeline's faults may leave behind, given that all faults are
+ * over at `atMs`.
+ */
 export function healed(timeline: readonly TimelineEntry[], atMs: number): TimelineEntry[] {
-  const started = new Map<string, number>();
+  const lastStartUs = new Map<string, number>();
   for (const { atUs, verb } of timeline) {
-    if (verb.do === 'start') for (const name of verb.target) started.set(name, atUs);
+    if (verb.do === 'start') for (const name of verb.target) lastStartUs.set(name, atUs);
   }
-  const slow = timeline.filter((each) => isSlow(each.verb)).flatMap(downed);
-  const left = timeline.flatMap((each) =>
-    downed(each).filter((name) => (started.get(name) ?? Number.NEGATIVE_INFINITY) < each.atUs),
+  const lateStops = timeline.filter((each) => mayStopLate(each.verb)).flatMap(targetsLeftDown);
+  const notRestarted = timeline.flatMap((each) =>
+    targetsLeftDown(each).filter((name) => (lastStartUs.get(name) ?? Number.NEGATIVE_INFINITY) < each.atUs),
   );
-  const down = [...new Set([...left, ...slow])].filter((name) => !name.startsWith('@'));
+  const down = [...new Set([...notRestarted, ...lateStops])].filter((name) => !name.startsWith('@'));
   const lastUs = timeline.reduce((latest, { atUs }) => Math.max(latest, atUs), atMs * MS_US);
   const healMs = lastUs / MS_US;
-  const changes = timeline.filter(({ verb }) => verb.do === 'network').length;
+  const networkChanges = timeline.filter(({ verb }) => verb.do === 'network').length;
   return [
     ...(down.length === 0
       ? []
-      : [entry(slow.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
-    // One that began under another ends in the conditions of that other.
-    ...(changes < 2
+      : [entry(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
+    // A network change that began during another one restores that one's conditions when it ends, so reset
+    // the network.
+    ...(networkChanges < 2
       ? []
       : [entry(healMs, { do: 'network', conditions: DEFAULT_CONDITIONS, between: null, forUs: null })]),
   ];

@@ -1,17 +1,17 @@
-/** What random faults are made of. */
+/** The kinds of random faults. */
 import { ACTION_NAMES, type ActionName } from '../../domain/scenario/actionSyntax.ts';
 
-/** What operators type: nothing of it happens by itself. */
+/** Faults that only an operator's command causes. */
 export const OPERATOR_KINDS = [
   'failover',
-  /** A server comes back from an RDB backup. */
+  /** A server restarts from an RDB backup. */
   'restore',
   'shutdown',
   'save',
   'client-kill',
   'config-set',
   'replicaof',
-  /** SENTINEL SET, RESET, REMOVE with a later MONITOR, SIMULATE-FAILURE. */
+  /** The next four are SENTINEL SET, RESET, REMOVE with a later MONITOR, and SIMULATE-FAILURE. */
   'set',
   'reset',
   'remove',
@@ -33,31 +33,36 @@ const KINDS = [
   'names',
   'sleep',
   'failover',
-  /** One that has not been asked for by anything before: it may end what another fault began. */
+  /** The next four are repairs without a matching fault, so they may end another fault early. */
   'start',
   'resume',
   'rejoin',
   'heal',
-  /** Conditions between two places, not of the whole network. */
+  /** Changes the network conditions between two nodes or host groups only. */
   'link',
   ...OPERATOR_KINDS,
 ] as const;
 
-/** Verbs that hit somebody; the others have words of their own. */
-type VerbKind = Exclude<ActionName, Typed>;
-type Typed = 'command' | 'redis-cli';
-const TYPED: readonly ActionName[] = ['command', 'redis-cli'] satisfies Typed[];
-export type FaultKind = (typeof KINDS)[number] | VerbKind;
+/**
+ * Actions that are fault kinds by themselves. `command` and `redis-cli` are not, because they need arguments.
+ */
+type ActionKind = Exclude<ActionName, CommandAction>;
+type CommandAction = 'command' | 'redis-cli';
+const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
+export type FaultKind = (typeof KINDS)[number] | ActionKind;
 
-const isVerbKind = (name: ActionName): name is VerbKind => !TYPED.includes(name);
+const isActionKind = (name: ActionName): name is ActionKind => !COMMAND_ACTIONS.includes(name);
 
-/** The kinds of faults, from the plainest to the oddest: shrinking goes towards the first. Verbs that have no place in the list come last. */
+/**
+ * All fault kinds, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`
+ * come last.
+ */
 export const FAULT_KINDS: readonly FaultKind[] = [
-  ...new Set<FaultKind>([...KINDS, ...ACTION_NAMES.filter(isVerbKind)]),
+  ...new Set<FaultKind>([...KINDS, ...ACTION_NAMES.filter(isActionKind)]),
 ];
 
-const DEATHS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];
-const PAUSES_AND_CUTS: readonly FaultKind[] = [
+const CRASH_KINDS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];
+const TRANSIENT_KINDS: readonly FaultKind[] = [
   'pause',
   'isolate',
   'cut',
@@ -73,9 +78,12 @@ const PAUSES_AND_CUTS: readonly FaultKind[] = [
 
 export type DrawnArena = 'always' | 'unattended' | 'calm';
 
-/** Many laws are judged only where no operator acts, or where processes do no more than die and start (properties/arena.ts). */
+/**
+ * The fault kinds that keep each precondition true. Many properties are checked only without operator
+ * commands, or only with crashes and restarts (`properties/arena.ts`).
+ */
 export const KINDS_BY_ARENA: Readonly<Record<DrawnArena, readonly FaultKind[]>> = {
   always: FAULT_KINDS,
-  unattended: [...DEATHS, ...PAUSES_AND_CUTS],
-  calm: DEATHS,
+  unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
+  calm: CRASH_KINDS,
 };

@@ -1,7 +1,7 @@
-/** Times that shrink to whole seconds, then to zero. */
+/** An arbitrary for times that shrink to whole seconds, then to zero. */
 import fc from 'fast-check';
 
-/** Milliseconds up to `maxMs`. */
+/** A time between 0 and `maxMs` milliseconds. */
 export function momentMs(maxMs: number): fc.Arbitrary<number> {
   return fc
     .tuple(fc.oneof(fc.constant(0), fc.nat(999)), fc.nat(Math.floor(maxMs / 1000)))

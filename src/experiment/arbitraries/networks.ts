@@ -1,13 +1,16 @@
-/** Arbitrary networks: latency, jitter and loss, and perhaps one pair of nodes that is worse off. */
+/**
+ * Arbitraries for networks: latency, jitter and packet loss, optionally with different conditions for one
+ * pair of nodes.
+ */
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LinkConditions, NetworkPlan } from '../../domain/scenario/scenario.ts';
 import { at, placesOf } from './building.ts';
 
-/** Numbers that become the network of whatever deployment. */
+/** The numbers that define a network, independent of the deployment. */
 export interface NetworkDraft {
   readonly everywhere: LinkConditions;
-  /** Between two nodes, or null. */
+  /** Different conditions between two nodes. Null if all links are alike. */
   readonly between: {
     readonly left: number;
     readonly right: number;
@@ -31,14 +34,15 @@ export const network: fc.Arbitrary<NetworkDraft> = fc.record({
   }),
 });
 
-/** `isLossless`: as drawn, but nothing is lost. */
+/** Builds the network for a deployment. `isLossless` sets packet loss to zero. */
 export function networkOf(
   deployment: Deployment,
   { everywhere, between }: NetworkDraft,
   isLossless = false,
 ): NetworkPlan {
   const { nodes } = placesOf(deployment);
-  const conditions = (drawn: LinkConditions) => (isLossless ? { ...drawn, lossPerMillion: 0 } : drawn);
+  const conditions = (generated: LinkConditions) =>
+    isLossless ? { ...generated, lossPerMillion: 0 } : generated;
   if (between === null) return { ...conditions(everywhere), overrides: [] };
   const pair: NetworkPlan['overrides'][number]['between'] = [
     [at(nodes, between.left)],

@@ -1,4 +1,7 @@
-/** Runs in three phases: chaos, in which faults begin; healing, in which all of them end; quiet, in which nothing is done. */
+/**
+ * Arbitraries for runs in three phases: chaos (faults begin), healing (all faults end) and quiet (no
+ * actions).
+ */
 import type fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { clusterOf, runOf } from './clusters.ts';
@@ -8,9 +11,12 @@ import type { ArbitraryRun } from './printed.ts';
 import type { TopologyConstraints } from './topologies.ts';
 
 export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'maxFaults'> {
-  /** Faults begin and, as far as they last, end in these; default 20,000. */
+  /** Duration of the chaos phase, in which faults begin and timed faults also end. Default: 20,000. */
   readonly chaosMs?: number;
-  /** After healing, which takes up to 40 s; default 130,000: what `convergence` asks for where down-after is 1 s and failover-timeout 3 s. */
+  /**
+   * Duration of the quiet phase, after up to 40 s of healing. Default: 130,000, which the `convergence`
+   * property needs for a down-after of 1 s and a failover-timeout of 3 s.
+   */
   readonly quietMs?: number;
 }
 
@@ -18,7 +24,7 @@ function constraintsOf({ chaosMs = 20_000, quietMs = 130_000, ...faults }: Phase
   return { ...faults, heals: true, untilMs: chaosMs, durationMs: chaosMs + HEALING_MS + quietMs };
 }
 
-/** Chaos, healing and quiet around this deployment. */
+/** Three-phase runs of the given deployment. */
 export function phasedRunOf(
   deployment: Deployment,
   phases: PhaseConstraints = {},
@@ -26,7 +32,7 @@ export function phasedRunOf(
   return runOf(deployment, constraintsOf(phases));
 }
 
-/** Chaos, healing and quiet of whole clusters. */
+/** Three-phase runs of random clusters. */
 export function phasedClusterOf({
   masters,
   replicas,
@@ -36,6 +42,6 @@ export function phasedClusterOf({
   ...phases
 }: PhaseConstraints & TopologyConstraints = {}): fc.Arbitrary<ArbitraryRun> {
   const topology = { masters, replicas, sentinels };
-  const given = Object.fromEntries(Object.entries(topology).filter(([, span]) => span !== undefined));
-  return clusterOf({ ...given, downAfterMs, failoverTimeoutMs, ...constraintsOf(phases) });
+  const defined = Object.fromEntries(Object.entries(topology).filter(([, range]) => range !== undefined));
+  return clusterOf({ ...defined, downAfterMs, failoverTimeoutMs, ...constraintsOf(phases) });
 }

@@ -1,20 +1,23 @@
-/** How fast-check prints a run that breaks a property: as a scenario file. */
+/** Makes fast-check print a failing run as a scenario file. */
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { counterexampleText } from '../../input/load/counterexampleFile.ts';
 
-/** Everything that a run is a function of. */
+/** All inputs that determine a run. */
 export interface ArbitraryRun {
   readonly prepared: PreparedRun;
   readonly seed: number;
 }
 
-/** Whose cluster it is: its own, that of the files at a path, or one that was handed over without its files. */
+/**
+ * The origin of the cluster: the files at a path, randomly generated (`drawn`), or passed as an object
+ * without files (`given`).
+ */
 export type PrintedOrigin = { readonly path: string } | 'drawn' | 'given';
 
-const SOMEWHERE = '.';
+const PLACEHOLDER_PATH = '.';
 
-/** The run; fast-check prints it as YAML that `sentinelsim run` plays. */
+/** Returns a run that fast-check prints as a YAML scenario for `sentinelsim run`. */
 export function printedRun(
   prepared: PreparedRun,
   seed: number,
@@ -32,11 +35,11 @@ export function printedRun(
 function scenarioText({ prepared, seed }: ArbitraryRun, origin: PrintedOrigin): string {
   const head = [`save as counterexample.yaml and: sentinelsim run counterexample.yaml --seed ${seed}`];
   if (origin === 'given') head.push('with the path of the deployment that the run was made around');
-  const path = typeof origin === 'string' ? SOMEWHERE : origin.path;
+  const path = typeof origin === 'string' ? PLACEHOLDER_PATH : origin.path;
   return counterexampleText(
     prepared.scenario,
     origin === 'drawn' ? { kind: 'arbitrary' } : { kind: 'deployment', path },
-    SOMEWHERE,
+    PLACEHOLDER_PATH,
     { name: 'counterexample', about: 'found by fast-check', expect: [], head },
   );
 }

@@ -1,4 +1,4 @@
-/** Arbitrary deployments: how many of what, how configured, and on which box. */
+/** Arbitraries for deployments: node counts, configuration and host groups. */
 
 import fc from 'fast-check';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
@@ -22,20 +22,20 @@ export interface Span {
 }
 
 export interface TopologyConstraints {
-  /** Default 1 to 3. */
+  /** Default: 1 to 3. */
   readonly masters?: Span;
-  /** Of each master; default 0 to 6. */
+  /** Replicas per master. Default: 0 to 6. */
   readonly replicas?: Span;
-  /** Default 1 to 9. */
+  /** Default: 1 to 9. */
   readonly sentinels?: Span;
-  /** `down-after-milliseconds`, from these; default 1 to 10 s. */
+  /** The values to choose from for `down-after-milliseconds`. Default: 1 to 10 s. */
   readonly downAfterMs?: readonly number[];
-  /** `failover-timeout`, from these; default 3 to 30 s. */
+  /** The values to choose from for `failover-timeout`. Default: 3 to 30 s. */
   readonly failoverTimeoutMs?: readonly number[];
 }
 
-const NOWHERE = { file: '(arbitrary)', line: 1, column: 1 };
-const NAMES = ['mymaster', 'second', 'third'] as const;
+const NO_POSITION = { file: '(arbitrary)', line: 1, column: 1 };
+const MASTER_NAMES = ['mymaster', 'second', 'third'] as const;
 
 interface ServerSettings {
   readonly priorities: readonly number[];
@@ -75,7 +75,12 @@ function sentinelSettings(constraints: TopologyConstraints): fc.Arbitrary<Sentin
   });
 }
 
-function server(name: string, master: string | null, index: number, settings: ServerSettings): RedisNode {
+function createServer(
+  name: string,
+  master: string | null,
+  index: number,
+  settings: ServerSettings,
+): RedisNode {
   const config: RedisConfig = {
     ...defaultRedisConfig(),
     protectedMode: false,
@@ -94,13 +99,22 @@ function server(name: string, master: string | null, index: number, settings: Se
     config,
     configFile: 'writable',
     stopGraceMs: DEFAULT_STOP_GRACE_MS,
-    at: NOWHERE,
+    at: NO_POSITION,
   };
 }
 
-function monitored(index: number, sentinels: number, settings: SentinelSettings): MonitoredMaster {
+function createMonitoredMaster(
+  index: number,
+  sentinels: number,
+  settings: SentinelSettings,
+): MonitoredMaster {
   return {
-    ...defaultMonitoredMaster(NAMES[index]!, serverName(index, 0), 6379, 1 + (settings.quorum % sentinels)),
+    ...defaultMonitoredMaster(
+      MASTER_NAMES[index]!,
+      serverName(index, 0),
+      6379,
+      1 + (settings.quorum % sentinels),
+    ),
     downAfterMs: settings.downAfterMs,
     failoverTimeoutMs: settings.failoverTimeoutMs,
     parallelSyncs: settings.parallelSyncs,
@@ -112,7 +126,7 @@ function serverName(master: number, index: number): string {
   return `${'abc'[master]}${index + 1}`;
 }
 
-function sentinel(index: number, masters: readonly MonitoredMaster[]): SentinelNode {
+function createSentinel(index: number, masters: readonly MonitoredMaster[]): SentinelNode {
   const config = { ...defaultSentinelConfig(), resolveHostnames: true, masters };
   return {
     kind: 'sentinel',
@@ -120,21 +134,21 @@ function sentinel(index: number, masters: readonly MonitoredMaster[]): SentinelN
     config,
     configFile: 'writable',
     stopGraceMs: DEFAULT_STOP_GRACE_MS,
-    at: NOWHERE,
+    at: NO_POSITION,
   };
 }
 
-/** Node `i` stands on box `i mod boxes`. */
-function placed(names: readonly string[], boxes: number): Deployment['boxes'] {
+/** Puts node `i` into host group `i mod groupCount`. */
+function assignHostGroups(names: readonly string[], groupCount: number): Deployment['boxes'] {
   return new Map(
-    Array.from({ length: boxes }, (_, box) => [
-      `box${box + 1}`,
-      names.filter((_name, index) => index % boxes === box),
+    Array.from({ length: groupCount }, (_, group) => [
+      `box${group + 1}`,
+      names.filter((_name, index) => index % groupCount === group),
     ]),
   );
 }
 
-/** Deployments that shrink to few nodes in one box and to usual settings. */
+/** Deployments that shrink to few nodes, no host groups and common settings. */
 export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrary<Deployment> {
   const {
     masters = { min: 1, max: 3 },
@@ -154,17 +168,26 @@ export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrar
       const groups = Array.from({ length: plan.masters }, (_, index) => index);
       const redis = groups.flatMap((group) =>
         Array.from({ length: 1 + plan.replicas[group]! }, (_, index) =>
-          server(serverName(group, index), index === 0 ? null : serverName(group, 0), index, plan.servers),
+          createServer(
+            serverName(group, index),
+            index === 0 ? null : serverName(group, 0),
+            index,
+            plan.servers,
+          ),
         ),
       );
-      const records = groups.map((group) => monitored(group, plan.sentinels, plan.settings));
-      const watchers = Array.from({ length: plan.sentinels }, (_, index) => sentinel(index, records));
-      const names = [...redis, ...watchers].map(({ name }) => name);
+      const monitoredMasters = groups.map((group) =>
+        createMonitoredMaster(group, plan.sentinels, plan.settings),
+      );
+      const sentinelNodes = Array.from({ length: plan.sentinels }, (_, index) =>
+        createSentinel(index, monitoredMasters),
+      );
+      const names = [...redis, ...sentinelNodes].map(({ name }) => name);
       return {
         name: 'arbitrary',
         redis,
-        sentinels: watchers,
-        boxes: plan.boxes === 1 ? new Map() : placed(names, plan.boxes),
+        sentinels: sentinelNodes,
+        boxes: plan.boxes === 1 ? new Map() : assignHostGroups(names, plan.boxes),
         aliases: new Map(),
         addresses: new Map(),
         containers: false,

@@ -1,4 +1,4 @@
-/** Arbitrary clients and data sets. */
+/** Arbitraries for clients and data sets. */
 
 import fc from 'fast-check';
 import { applicationAt } from '../../domain/deployment/credentials.ts';
@@ -6,15 +6,15 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_CLIENT, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 
-/** Numbers that become the clients of whatever deployment. */
+/** The values that define the clients, independent of the deployment. */
 export interface Workload {
   readonly writeMs: number;
   readonly timeoutMs: number;
   readonly subscribe: boolean;
   readonly rediscover: ClientPlan['rediscover'];
-  /** Asks the last Sentinel alone. */
+  /** The client asks only the last Sentinel. */
   readonly narrow: boolean;
-  /** A second client beside the first server that talks to it alone. */
+  /** Adds a second client on the first server's machine that connects only to that server. */
   readonly pinned: boolean;
   readonly keys: number;
 }
@@ -29,7 +29,7 @@ export const workload: fc.Arbitrary<Workload> = fc.record({
   keys: fc.constantFrom(0, 0, 1000, 100_000),
 });
 
-/** One client that asks the Sentinels; perhaps one that is pinned beside the first server. */
+/** One client that uses Sentinel discovery, and optionally one that is pinned to the first server. */
 export function clientsOf(deployment: Deployment, load: Workload): ClientPlan[] {
   const first = deployment.redis[0]!;
   const last = deployment.sentinels.at(-1)?.name;

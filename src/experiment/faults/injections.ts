@@ -1,4 +1,4 @@
-/** How each kind of fault is played: what begins it, what ends it, and whom it hits. */
+/** Maps each fault kind of a study to its targets, and to the actions that begin and end it. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { ACTION_DESCRIPTIONS } from '../../domain/document/actions/descriptions.ts';
@@ -20,28 +20,40 @@ import {
 import { type Machine, machinesOf } from './machines.ts';
 import type { Per, StudyFaultKind, Fault as YearlyFault } from './yearlyRates.ts';
 
-/** Something that begins, lasts and ends; the next one waits until the cluster is in order again. */
+/**
+ * A fault with a duration. In a sequence of injections, the next one waits until the cluster is healthy
+ * again.
+ */
 export interface FaultInjection extends Fault {
   readonly forMs: number;
-  /** It is over as soon as another master takes writes: nothing comes back. */
+  /** The fault is never undone, and the run ends as soon as a new master accepts writes. */
   readonly isFinal?: true;
-  /** What else happens, counted from its beginning; such a blow is played in full. */
+  /**
+   * Further actions, timed from the start of the injection. An injection with a timeline is never
+   * fast-forwarded.
+   */
   readonly timeline?: readonly TimelineEntry[];
 }
 
-/** What is played of a fault. */
-type Played = Pick<YearlyFault, 'mishap' | 'timeline'>;
+/** The fields of a yearly fault that determine its injections. `mishap` is the fault kind. */
+type FaultDefinition = Pick<YearlyFault, 'mishap' | 'timeline'>;
 
-/** One of those that a rate counts: a server, a machine, or two of them. */
+/**
+ * The nodes that one occurrence of a fault affects, grouped by machine: one server, one machine, two machines
+ * or all.
+ */
 export type Victim = readonly Machine[];
 
-/** Whom a fault hits first decides most: the master's part is played apart from the others'. */
+/**
+ * Whether a fault hits the master matters most, so targets with and without the master are sampled
+ * separately.
+ */
 export type Part = 'master' | 'others';
 
 const pairsOf = (machines: readonly Machine[]) =>
-  machines.flatMap((one, place) => machines.slice(place + 1).map((other) => [one, other]));
+  machines.flatMap((one, index) => machines.slice(index + 1).map((other) => [one, other]));
 
-const VICTIMS: Readonly<Record<Per, (deployment: Deployment) => readonly Victim[]>> = {
+const TARGETS_BY_SCOPE: Readonly<Record<Per, (deployment: Deployment) => readonly Victim[]>> = {
   server: ({ redis }) => redis.map(({ name }) => [[name]]),
   master: (deployment) => [[[firstMaster(deployment)]]],
   machine: (deployment) => machinesOf(deployment).map((machine) => [machine]),
@@ -49,49 +61,56 @@ const VICTIMS: Readonly<Record<Per, (deployment: Deployment) => readonly Victim[
   cluster: (deployment) => [machinesOf(deployment)],
 };
 
-/** All whom it can hit, each as often as the others. */
-export function victimsOf({ per }: Pick<YearlyFault, 'per'>, part: Part, deployment: Deployment): Victim[] {
+/** All possible targets of a fault within one group. They are equally likely. */
+export function victimsOf({ per }: Pick<YearlyFault, 'per'>, group: Part, deployment: Deployment): Victim[] {
   const master = firstMaster(deployment);
-  return VICTIMS[per](deployment).filter(
-    (victim) => victim.some((nodes) => nodes.includes(master)) === (part === 'master'),
+  return TARGETS_BY_SCOPE[per](deployment).filter(
+    (machines) => machines.some((nodes) => nodes.includes(master)) === (group === 'master'),
   );
 }
 
-type Mishap = (
-  victim: Victim,
+type InjectionBuilder = (
+  machines: Victim,
   forMs: number,
   deployment: Deployment,
   timeline: readonly TimelineEntry[],
 ) => readonly FaultInjection[];
 
-/** The fault hits the nodes of all the victim's machines at once. */
-function onAllNodes(fault: (target: Target) => Fault): Mishap {
-  return (victim, forMs) => [{ ...fault(victim.flat()), forMs }];
+/** The fault hits the nodes of all the target's machines at once. */
+function onAllNodes(fault: (target: Target) => Fault): InjectionBuilder {
+  return (machines, forMs) => [{ ...fault(machines.flat()), forMs }];
 }
 
 const LOSS_PER_MILLION = 70_000;
 
-function loss([machine = []]: Victim, forMs: number, { boxes }: Deployment): FaultInjection[] {
+function lossyMachine([machine = []]: Victim, forMs: number, { boxes }: Deployment): FaultInjection[] {
   const others = [...boxes.values()].flat().filter((name) => !machine.includes(name));
   return [{ ...packetLoss([machine, [...others, APPLICATION]], LOSS_PER_MILLION), forMs }];
 }
 
-/** The client that writes in every run of a study. */
+/** The name of the client that writes in every run of a study. */
 export const APPLICATION = 'app';
 
-/** Replicas first; the master hands over before its own machine restarts. */
-function upgrade([first = [], ...others]: Victim, forMs: number, deployment: Deployment): FaultInjection[] {
+/** A rolling restart: replicas first, then a planned failover, then the master's machine. */
+function rollingUpgrade(
+  [first = [], ...others]: Victim,
+  forMs: number,
+  deployment: Deployment,
+): FaultInjection[] {
   const restart = (target: Target): FaultInjection => ({ ...shutdown(target), forMs });
   const [group] = groupsOf(deployment);
-  const asked = group?.sentinels.find((name) => !first.includes(name)) ?? group?.sentinels[0];
-  if (group === undefined || asked === undefined) return [...others, first].map(restart);
-  const handOver = { ...plannedFailover([asked], group.name), forMs: 0 };
-  return [...others.map(restart), handOver, restart(first)];
+  const sentinel = group?.sentinels.find((name) => !first.includes(name)) ?? group?.sentinels[0];
+  if (group === undefined || sentinel === undefined) return [...others, first].map(restart);
+  const failover = { ...plannedFailover([sentinel], group.name), forMs: 0 };
+  return [...others.map(restart), failover, restart(first)];
 }
 
-/** What ends the faults of a timeline that have not ended; a command can have shut a server down. */
-function mended(target: Target, timeline: readonly TimelineEntry[]): Action[] {
-  const ends = new Set(
+/**
+ * The actions that undo whatever a drill's timeline left in effect. All nodes are started, because a command
+ * may have shut one down.
+ */
+function repairActions(target: Target, timeline: readonly TimelineEntry[]): Action[] {
+  const neededRepairs = new Set(
     timeline.flatMap(({ verb }) => ACTION_DESCRIPTIONS[verb.do].means.map(({ endedBy }) => endedBy)),
   );
   const repairs: Action[] = [
@@ -101,56 +120,58 @@ function mended(target: Target, timeline: readonly TimelineEntry[]): Action[] {
     { do: 'names', target, afterUs: null, forUs: null },
     { do: 'resume', target },
   ];
-  return [...repairs.filter((verb) => ends.has(verb.do)), { do: 'start', target }];
+  return [...repairs.filter((action) => neededRepairs.has(action.do)), { do: 'start', target }];
 }
 
-const MISHAPS: Readonly<Record<StudyFaultKind, Mishap>> = {
+const INJECTION_BUILDERS: Readonly<Record<StudyFaultKind, InjectionBuilder>> = {
   crash: onAllNodes(crash),
-  death: (victim, forMs) => [{ ...crash(victim.flat()), end: [], forMs, isFinal: true }],
+  death: (machines, forMs) => [{ ...crash(machines.flat()), end: [], forMs, isFinal: true }],
   'power-off': onAllNodes(powerOff),
   pause: onAllNodes(pause),
   isolate: onAllNodes(isolate),
   cut: ([one = [], other = []], forMs) => [{ ...partition([one, other]), forMs }],
-  loss,
-  upgrade,
+  loss: lossyMachine,
+  upgrade: rollingUpgrade,
   'disk-full': onAllNodes(diskFull),
-  drill: (victim, forMs, _, timeline) => [
-    { begin: [], end: mended(victim.flat(), timeline), forMs, timeline },
+  drill: (machines, forMs, _, timeline) => [
+    { begin: [], end: repairActions(machines.flat(), timeline), forMs, timeline },
   ],
 };
 
-const machineWith = (nodes: Machine) => `the machine of ${nodes[0]}`;
+const machineLabel = (nodes: Machine) => `the machine of ${nodes[0]}`;
 
-/** After the name of what is hit: what it does, and for how long. */
-const HAPPENS: Readonly<Record<StudyFaultKind, (victim: Victim, forText: string, name: string) => string>> = {
+/** For each fault kind, a sentence that names the target, the fault and its duration. */
+const FAULT_DESCRIPTIONS: Readonly<
+  Record<StudyFaultKind, (machines: Victim, forText: string, name: string) => string>
+> = {
   crash: ([nodes = []], time) => `${nodes[0]} crashes and is started again after ${time}`,
   death: ([nodes = []]) => `${nodes[0]} crashes for good`,
-  'power-off': (victim, time) =>
-    `${victim.length > 1 ? 'every machine' : machineWith(victim[0]!)} is down for ${time}`,
+  'power-off': (machines, time) =>
+    `${machines.length > 1 ? 'every machine' : machineLabel(machines[0]!)} is down for ${time}`,
   pause: ([nodes = []], time) => `${nodes[0]} hangs for ${time}`,
-  isolate: ([nodes = []], time) => `${machineWith(nodes)} is cut off for ${time}`,
+  isolate: ([nodes = []], time) => `${machineLabel(nodes)} is cut off for ${time}`,
   cut: ([one = [], other = []], time) =>
-    `${machineWith(one)} and that of ${other[0]} lose each other for ${time}`,
-  loss: ([nodes = []], time) => `${machineWith(nodes)} loses packets for ${time}`,
+    `${machineLabel(one)} and that of ${other[0]} lose each other for ${time}`,
+  loss: ([nodes = []], time) => `${machineLabel(nodes)} loses packets for ${time}`,
   upgrade: (_, time) => `all machines restart one by one, each within ${time}`,
   'disk-full': (_, time) => `all disks are full for ${time}`,
   drill: (_, time, name) => `the drill ${name} is played for ${time}`,
 };
 
-/** What happened, in a sentence without its point. */
+/** Describes one occurrence of a fault in a sentence without a final period. */
 export function happenedText(
   { mishap, name }: Pick<YearlyFault, 'mishap' | 'name'>,
-  victim: Victim,
+  machines: Victim,
   forMs: number,
 ): string {
-  return HAPPENS[mishap](victim, yearlySpan(forMs), name);
+  return FAULT_DESCRIPTIONS[mishap](machines, yearlySpan(forMs), name);
 }
 
 export function injectionsOf(
-  { mishap, timeline = [] }: Played,
-  victim: Victim,
+  { mishap, timeline = [] }: FaultDefinition,
+  machines: Victim,
   forMs: number,
   deployment: Deployment,
 ): readonly FaultInjection[] {
-  return MISHAPS[mishap](victim, forMs, deployment, timeline);
+  return INJECTION_BUILDERS[mishap](machines, forMs, deployment, timeline);
 }

@@ -1,14 +1,14 @@
-/** How long faults last: distributions by their quantiles, as a study file has them and as people read them. */
+/** Probability distributions of fault durations: quantiles, stratified sampling and formatting. */
 import { setting } from '../../util/text/numbers.ts';
 
 export type Length =
-  /** Half of them last longer than the median; 5 % over median · e^(1.645 · sigma). */
+  /** 5 % of the durations exceed median · e^(1.645 · sigma). */
   | { readonly kind: 'lognormal'; readonly medianMs: number; readonly sigma: number }
-  /** The share that lasts longer than t is (t / least)^-slope; none lasts longer than `mostMs`. */
+  /** The fraction of durations above t is (t / `leastMs`)^-slope. Durations are capped at `mostMs`. */
   | { readonly kind: 'pareto'; readonly leastMs: number; readonly slope: number; readonly mostMs: number }
   | { readonly kind: 'uniform'; readonly fromMs: number; readonly toMs: number };
 
-/** Acklam's rational approximation of the normal distribution's quantiles, to 1e-9. */
+/** Coefficients of Acklam's rational approximation of the normal quantile function, accurate to 1e-9. */
 const A = [
   -3.969683028665376e1, 2.209460984245205e2, -2.759285104469687e2, 1.38357751867269e2, -3.066479806614716e1,
   2.506628277459239,
@@ -24,29 +24,31 @@ const C = [
 const D = [7.784695709041462e-3, 3.224671290700398e-1, 2.445134137142996, 3.754408661907416, 1] as const;
 const TAIL = 0.02425;
 
-const polynomial = (factors: readonly number[], x: number) =>
-  factors.reduce((sum, factor) => sum * x + factor, 0);
+const polynomial = (coefficients: readonly number[], x: number) =>
+  coefficients.reduce((sum, coefficient) => sum * x + coefficient, 0);
 
-/** So many standard deviations above the mean lies the share `below` of a normal distribution. */
-export function normalQuantile(below: number): number {
-  if (below > 0.5) return -normalQuantile(1 - below);
-  if (below < TAIL) {
-    const x = Math.sqrt(-2 * Math.log(below));
+/** The standard normal quantile for the cumulative probability `p`. */
+export function normalQuantile(p: number): number {
+  if (p > 0.5) return -normalQuantile(1 - p);
+  if (p < TAIL) {
+    const x = Math.sqrt(-2 * Math.log(p));
     return polynomial(C, x) / polynomial(D, x);
   }
-  const x = below - 0.5;
+  const x = p - 0.5;
   return (x * polynomial(A, x * x)) / polynomial(B, x * x);
 }
 
-/** The length that the share `above` of them exceeds, in whole milliseconds; `above` lies between 0 and 1. */
-export function lengthMs(length: Length, above: number): number {
-  switch (length.kind) {
+/** The duration, in whole ms, that is exceeded with probability `upperTail` (between 0 and 1). */
+export function lengthMs(distribution: Length, upperTail: number): number {
+  switch (distribution.kind) {
     case 'lognormal':
-      return Math.round(length.medianMs * Math.exp(-length.sigma * normalQuantile(above)));
+      return Math.round(distribution.medianMs * Math.exp(-distribution.sigma * normalQuantile(upperTail)));
     case 'pareto':
-      return Math.round(Math.min(length.mostMs, length.leastMs * above ** (-1 / length.slope)));
+      return Math.round(
+        Math.min(distribution.mostMs, distribution.leastMs * upperTail ** (-1 / distribution.slope)),
+      );
     case 'uniform':
-      return Math.round(length.toMs + (length.fromMs - length.toMs) * above);
+      return Math.round(distribution.toMs + (distribution.fromMs - distribution.toMs) * upperTail);
   }
 }
 
@@ -55,42 +57,45 @@ const UNITS = [
   ['min', 60_000],
 ] as const;
 
-/** Two digits: `2.3 min`, `10 h`. */
-function rounded(ms: number): string {
-  const [unit, length] = UNITS.find(([, each]) => ms >= each) ?? ['', 0];
-  return length === 0
+/** Formats a duration with two significant digits, e.g. `2.3 min`, `10 h`. */
+function formatRounded(ms: number): string {
+  const [unit, unitMs] = UNITS.find(([, each]) => ms >= each) ?? ['', 0];
+  return unitMs === 0
     ? setting(Number(ms.toPrecision(2)))
-    : `${Number((ms / length).toPrecision(2))} ${unit}`;
+    : `${Number((ms / unitMs).toPrecision(2))} ${unit}`;
 }
 
-/** `median 3 min, 1 in 20 over 9.5 min`. */
-export function lengthText(length: Length): string {
-  if (length.kind === 'uniform')
-    return length.fromMs === length.toMs
-      ? setting(length.toMs)
-      : `${setting(length.fromMs)} to ${setting(length.toMs)}`;
-  return `median ${rounded(lengthMs(length, 0.5))}, 1 in 20 over ${rounded(lengthMs(length, 0.05))}`;
+/** Describes a distribution, e.g. `median 3 min, 1 in 20 over 9.5 min`. */
+export function lengthText(distribution: Length): string {
+  if (distribution.kind === 'uniform')
+    return distribution.fromMs === distribution.toMs
+      ? setting(distribution.toMs)
+      : `${setting(distribution.fromMs)} to ${setting(distribution.toMs)}`;
+  return `median ${formatRounded(lengthMs(distribution, 0.5))}, 1 in 20 over ${formatRounded(lengthMs(distribution, 0.05))}`;
 }
 
 /**
- * Runs are drawn from parts of a distribution, as rare long faults decide more than the many short ones. Each part is told by the
- * share that lasts longer, from all to none.
+ * Durations are sampled by strata, because rare long faults matter more than the many short ones. The stratum
+ * boundaries are upper-tail probabilities, from 1 down to 0.
  */
-const EDGES: Readonly<Record<Length['kind'], readonly number[]>> = {
+const STRATUM_EDGES: Readonly<Record<Length['kind'], readonly number[]>> = {
   lognormal: [1, 0.5, 0.15, 0.03, 0],
   pareto: [1, 0.5, 0.25, 0.125, 0.0625, 0.03, 0.015, 0.005, 0],
   uniform: [1, 0.5, 0],
 };
 
-/** What share of all faults each part stands for. */
+/** The probability of each stratum, shortest durations first. */
 export function weightsOf({ kind }: Length): readonly number[] {
-  const edges = EDGES[kind];
-  return edges.slice(1).map((edge, place) => edges[place]! - edge);
+  const edges = STRATUM_EDGES[kind];
+  return edges.slice(1).map((edge, index) => edges[index]! - edge);
 }
 
-/** The length of run number `run`, one part after the other; `luck` lies between 0 and 1. */
-export function drawnMs(length: Length, run: number, luck: number): number {
-  const edges = EDGES[length.kind];
-  const part = run % (edges.length - 1);
-  return lengthMs(length, edges[part + 1]! + (edges[part]! - edges[part + 1]!) * luck);
+/**
+ * The duration for run number `run`. Runs cycle through the strata, and `random` (between 0 and 1) picks a
+ * point within one.
+ */
+export function drawnMs(distribution: Length, run: number, random: number): number {
+  const edges = STRATUM_EDGES[distribution.kind];
+  const stratum = run % (edges.length - 1);
+  return lengthMs(distribution, edges[stratum + 1]! + (edges[stratum]! - edges[stratum + 1]!) * random);
 }

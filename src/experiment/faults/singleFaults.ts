@@ -1,4 +1,7 @@
-/** Every fault that can happen alone: each kind on each node or box, for a long time and for short ones. */
+/**
+ * Enumerates all single faults: each kind on each node or host group, with one long and several short
+ * durations.
+ */
 
 import { applicationAt } from '../../domain/deployment/credentials.ts';
 import { type Deployment, greatest } from '../../domain/deployment/deployment.ts';
@@ -11,23 +14,28 @@ import type { ArbitraryRun } from '../arbitraries/printed.ts';
 import { crash, type Fault, isolate, pause, plannedFailover, powerOff, shutdown } from './catalogue.ts';
 import { during } from './schedule.ts';
 
-/** Enough for an election after down-after-milliseconds, and for all replicas to follow. */
-const LONG_SEC = 20;
-/** What comes back is told its role after ten seconds, and may need a full sync. */
-const QUIET_SEC = 60;
-const PATIENT_QUIET_SEC = 300;
-const LONGEST_SEC = 600;
+/** Time beyond down-after-milliseconds for an election, and for all replicas to switch to the new master. */
+const FAILOVER_MARGIN_SEC = 20;
+/**
+ * Recovery time after a fault: a returning node is reconfigured after ten seconds and may need a full resync.
+ */
+const RECOVERY_SEC = 60;
+const EXTENDED_RECOVERY_SEC = 300;
+const MAX_FAULT_SEC = 600;
 
-/** A node is alone on its machine unless a box holds it, or it shares one. */
+/**
+ * The machines of a deployment: its host groups, then one machine per remaining node or set of co-located
+ * nodes.
+ */
 function machinesOf({ redis, sentinels, boxes, wiring }: Deployment): readonly Target[] {
-  const boxed = new Set([...boxes.values()].flat());
-  const others = [...redis, ...sentinels].map(({ name }) => name).filter((name) => !boxed.has(name));
-  const alone = others.filter(
-    (name) => nodesBeside(name, wiring).find((each) => others.includes(each)) === name,
+  const grouped = new Set([...boxes.values()].flat());
+  const ungrouped = [...redis, ...sentinels].map(({ name }) => name).filter((name) => !grouped.has(name));
+  const firstOnMachine = ungrouped.filter(
+    (name) => nodesBeside(name, wiring).find((each) => ungrouped.includes(each)) === name,
   );
   return [
-    ...[...boxes.keys()].map((box) => [box]),
-    ...alone.map((name) => nodesBeside(name, wiring).filter((each) => others.includes(each))),
+    ...[...boxes.keys()].map((group) => [group]),
+    ...firstOnMachine.map((name) => nodesBeside(name, wiring).filter((each) => ungrouped.includes(each))),
   ];
 }
 
@@ -48,59 +56,65 @@ function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
   ];
 }
 
-/** Short faults last up to twice down-after-milliseconds, in so many steps. */
+/** Short faults take this many evenly spaced durations, up to twice down-after-milliseconds. */
 const SHORT_STEPS = 6;
 
-/** So many runs have every fault in all its lengths. */
+/** The number of runs that covers every fault with every duration. */
 export function runsOfSingleFaults(deployment: Deployment): number {
   return 2 * SHORT_STEPS * faultsOf(deployment).length;
 }
 
-/** For each master an application on a machine of its own, and one beside it that is cut off together with it. */
-function applications({ deployment, clients }: Scenario): ClientPlan[] {
+/**
+ * Two clients per master: one on its own machine, and one on the master's machine, which is isolated together
+ * with the master.
+ */
+function clientsForAllMasters({ deployment, clients }: Scenario): ClientPlan[] {
   const app = clients[0]!;
   const masters = deployment.sentinels[0]?.config.masters ?? [];
   if (masters.length === 0) return [{ ...app, discover: null, connect: firstMaster(deployment) }];
-  return masters.flatMap(({ name: master }, place) => {
+  return masters.flatMap(({ name: master }, index) => {
     const server = firstMaster(deployment, master);
     const { config } = deployment.redis.find(({ name }) => name === server)!;
-    const its = place === 0 ? {} : { master, ...applicationAt(config) };
-    const end = place === 0 ? '' : `-${master}`;
+    const masterOptions = index === 0 ? {} : { master, ...applicationAt(config) };
+    const suffix = index === 0 ? '' : `-${master}`;
     return [
-      { ...app, ...its, name: `${app.name}${end}` },
-      { ...app, ...its, name: `neighbour${end}`, at: server },
+      { ...app, ...masterOptions, name: `${app.name}${suffix}` },
+      { ...app, ...masterOptions, name: `neighbour${suffix}`, at: server },
     ];
   });
 }
 
-/** A deployment with applications for all of its masters; a scenario has its own. */
+/** Gives a plain deployment clients for all of its masters. A scenario keeps its own clients. */
 export function withApplications(base: PreparedRun): PreparedRun {
   const { scenario, isDeployment } = base;
-  return isDeployment ? { ...base, scenario: { ...scenario, clients: applications(scenario) } } : base;
+  return isDeployment
+    ? { ...base, scenario: { ...scenario, clients: clientsForAllMasters(scenario) } }
+    : base;
 }
 
 /**
- * The scenario with fault number `index` at time zero; after all of them they come again, every second time for a
- * short time only. The seed of the run moves it against everything periodic. `isPatient` waits for a second attempt.
+ * The scenario with fault number `index` at time zero. Higher indexes cycle through the faults again,
+ * alternating between long and short durations. The seed shifts the fault relative to periodic timers.
+ * `isExtended` leaves time for a second failover attempt.
  */
 export function singleFault(
   base: PreparedRun,
   index: number,
   seed: number,
-  isPatient: boolean,
+  isExtended: boolean,
 ): ArbitraryRun {
   const { scenario, path } = base;
   const { deployment } = scenario;
   const faultCount = faultsOf(deployment).length;
   const round = Math.floor(index / faultCount);
   const downAfterSec = Math.ceil(greatest(deployment, 'downAfterMs') / 1000);
-  const retrySec = isPatient ? Math.ceil((2 * greatest(deployment, 'failoverTimeoutMs')) / 1000) : 0;
-  const longSec = Math.min(LONGEST_SEC, 2 * downAfterSec + LONG_SEC + retrySec);
+  const retrySec = isExtended ? Math.ceil((2 * greatest(deployment, 'failoverTimeoutMs')) / 1000) : 0;
+  const longSec = Math.min(MAX_FAULT_SEC, 2 * downAfterSec + FAILOVER_MARGIN_SEC + retrySec);
   const step = 1 + ((round >> 1) % SHORT_STEPS);
   const shortSec = Math.max(1, Math.round((2 * downAfterSec * step) / SHORT_STEPS));
   const forSec = round % 2 === 0 ? longSec : shortSec;
   const entries = during(faultsOf(deployment, round)[index % faultCount]!, 0, forSec * SECOND_US);
-  const durationUs = (forSec + (isPatient ? PATIENT_QUIET_SEC : QUIET_SEC)) * SECOND_US;
+  const durationUs = (forSec + (isExtended ? EXTENDED_RECOVERY_SEC : RECOVERY_SEC)) * SECOND_US;
   const faulty: Scenario = { ...scenario, timeline: entries, durationUs };
   return { prepared: { path, isDeployment: false, scenario: faulty }, seed };
 }

@@ -1,10 +1,12 @@
-/** What happens to a small cluster in a year: every kind of fault with its rate, its length, and where both come from. */
+/**
+ * The faults that a small cluster sees in a year, each with its rate, its duration and the source of both.
+ */
 
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { Length } from './lengths.ts';
 
-/** What can happen; how it is played stands in `mishaps.ts`. */
+/** The fault kinds of a study. `injections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
   'crash',
   'death',
@@ -16,10 +18,10 @@ export const STUDY_FAULT_KINDS = [
   'upgrade',
   'disk-full',
 ] as const;
-/** `drill`: what a scenario file says. */
+/** `drill`: the fault is the timeline of a scenario file. */
 export type StudyFaultKind = (typeof STUDY_FAULT_KINDS)[number] | 'drill';
 
-/** What a rate counts. `machine`: with all that runs on it; `pair`: two machines. */
+/** The unit that a rate refers to. `machine` includes all nodes on the machine; `pair` is two machines. */
 export const PER_WORDS = ['server', 'master', 'machine', 'pair', 'cluster'] as const;
 export type Per = (typeof PER_WORDS)[number];
 
@@ -32,18 +34,20 @@ export interface Fault {
   readonly length: Length;
   readonly source: string;
   readonly basis: 'measured' | 'derived' | 'assumed' | 'yours';
-  /** It costs every variant the same, so it is told apart from the comparison. */
+  /** Set if the fault affects all variants equally. It is then reported separately from the comparison. */
   readonly isApart?: true;
-  /** Of a drill. */
+  /** The timeline of a drill. */
   readonly timeline?: readonly TimelineEntry[];
 }
 
-const MINUTE = 60 * SECOND_MS;
-const HOUR = 60 * MINUTE;
+const MINUTE_MS = 60 * SECOND_MS;
+const HOUR_MS = 60 * MINUTE_MS;
 
 const lognormal = (medianMs: number, sigma: number): Length => ({ kind: 'lognormal', medianMs, sigma });
 
-/** Virtual machines in a cloud. Most studies come from very large operators, 2006 to 2018. */
+/**
+ * Rates for virtual machines in a cloud. Most sources are studies by very large operators from 2006 to 2018.
+ */
 const CLOUD_VM: readonly Fault[] = [
   {
     name: 'crash',
@@ -62,7 +66,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'power-off',
     per: 'machine',
     perYear: 0.25,
-    length: lognormal(3 * MINUTE, 0.7),
+    length: lognormal(3 * MINUTE_MS, 0.7),
     source: 'Ford et al. 2010 (0.29), Birke et al. 2014 (0.16); length: Google Compute Engine, host events',
     basis: 'derived',
   },
@@ -72,7 +76,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'power-off',
     per: 'machine',
     perYear: 0.03,
-    length: lognormal(30 * MINUTE, 1.2),
+    length: lognormal(30 * MINUTE_MS, 1.2),
     source:
       'Amazon (over 5 of 64,000 servers a day), Vishwanath and Nagappan 2010 (8 % with disks); length assumed',
     basis: 'derived',
@@ -83,7 +87,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'pause',
     per: 'master',
     perYear: 20,
-    length: { kind: 'pareto', leastMs: SECOND_MS, slope: 1.5, mostMs: 2 * MINUTE },
+    length: { kind: 'pareto', leastMs: SECOND_MS, slope: 1.5, mostMs: 2 * MINUTE_MS },
     source:
       '27 short outages a cell and year in Google’s lock service (Burrows 2006); single systems have thousands; slope: sync times of etcd’s disks as users report them',
     basis: 'derived',
@@ -94,7 +98,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'cut',
     per: 'pair',
     perYear: 0.1,
-    length: lognormal(MINUTE, 1.8),
+    length: lognormal(MINUTE_MS, 1.8),
     source:
       'a third of the machines that are cut off; length between Turner et al. 2010 and Gill et al. 2011',
     basis: 'assumed',
@@ -105,7 +109,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'isolate',
     per: 'machine',
     perYear: 0.3,
-    length: lognormal(MINUTE, 1.8),
+    length: lognormal(MINUTE_MS, 1.8),
     source: 'between a rack’s failures in Ford et al. 2010 (0.1) and network outages in Burrows 2006 (0.6)',
     basis: 'derived',
   },
@@ -115,7 +119,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'power-off',
     per: 'machine',
     perYear: 0.05,
-    length: lognormal(2 * HOUR, 1),
+    length: lognormal(2 * HOUR_MS, 1),
     source: 'half of the rate of racks in Ford et al. 2010; known losses of zones lasted 1.5 to 6 h (AWS)',
     basis: 'assumed',
   },
@@ -125,7 +129,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'loss',
     per: 'machine',
     perYear: 0.2,
-    length: lognormal(30 * MINUTE, 0.95),
+    length: lognormal(30 * MINUTE_MS, 0.95),
     source: 'Dean 2009; length: Govindan et al. 2016, 80 % of incidents last 10 to 100 min',
     basis: 'derived',
     isApart: true,
@@ -136,7 +140,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'upgrade',
     per: 'cluster',
     perYear: 6,
-    length: lognormal(MINUTE, 0.5),
+    length: lognormal(MINUTE_MS, 0.5),
     source: 'Ford et al. 2010: 5.1 planned reboots a machine; length of a reboot assumed',
     basis: 'derived',
   },
@@ -146,7 +150,7 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'disk-full',
     per: 'cluster',
     perYear: 0.05,
-    length: lognormal(HOUR, 1.2),
+    length: lognormal(HOUR_MS, 1.2),
     source: 'nothing is published; a guess for clusters whose free space somebody watches',
     basis: 'assumed',
     isApart: true,
@@ -157,40 +161,40 @@ const CLOUD_VM: readonly Fault[] = [
     mishap: 'power-off',
     per: 'cluster',
     perYear: 0.05,
-    length: lognormal(HOUR, 1),
+    length: lognormal(HOUR_MS, 1),
     source: 'GitLab 2021: one configuration run shut down all nodes, once in some 20 cluster-years',
     basis: 'derived',
     isApart: true,
   },
 ];
 
-/** The list with other rates and lengths. */
-function changed(changes: Readonly<Record<string, Partial<Fault>>>): readonly Fault[] {
-  return CLOUD_VM.map((fault) => ({ ...fault, ...changes[fault.name] }));
+/** The `cloud-vm` faults with overridden rates and durations. */
+function withOverrides(overrides: Readonly<Record<string, Partial<Fault>>>): readonly Fault[] {
+  return CLOUD_VM.map((fault) => ({ ...fault, ...overrides[fault.name] }));
 }
 
-const RESTARTED_POD = 'Verma et al. 2015: a production task moves 15 times a year';
+const POD_RESTART_SOURCE = 'Verma et al. 2015: a production task moves 15 times a year';
 
 export const PRESETS: Readonly<Record<string, readonly Fault[]>> = {
   'cloud-vm': CLOUD_VM,
-  kubernetes: changed({
+  kubernetes: withOverrides({
     crash: { perYear: 0.5 },
-    reboot: { length: lognormal(4 * MINUTE, 0.7) },
+    reboot: { length: lognormal(4 * MINUTE_MS, 0.7) },
     stall: { perYear: 40, basis: 'assumed', source: 'twice that of a virtual machine: limits, neighbours' },
     cut: { perYear: 0.2 },
     isolated: { perYear: 0.5, basis: 'assumed', source: 'one more layer of network than virtual machines' },
     loss: { perYear: 0.3 },
-    upgrade: { perYear: 15, length: lognormal(MINUTE, 0.7), source: RESTARTED_POD },
+    upgrade: { perYear: 15, length: lognormal(MINUTE_MS, 0.7), source: POD_RESTART_SOURCE },
   }),
-  'own-metal': changed({
-    reboot: { perYear: 0.3, length: lognormal(19 * MINUTE, 0.6) },
-    lost: { perYear: 0.05, length: lognormal(8 * HOUR, 2.1) },
+  'own-metal': withOverrides({
+    reboot: { perYear: 0.3, length: lognormal(19 * MINUTE_MS, 0.6) },
+    lost: { perYear: 0.05, length: lognormal(8 * HOUR_MS, 2.1) },
     stall: { perYear: 10, basis: 'assumed', source: 'half that of a virtual machine: no hypervisor' },
     cut: { perYear: 0.05 },
     isolated: { perYear: 0.2 },
     zone: { perYear: 0.1 },
     loss: { perYear: 0.1 },
-    upgrade: { perYear: 4, length: lognormal(12 * MINUTE, 0.6) },
+    upgrade: { perYear: 4, length: lognormal(12 * MINUTE_MS, 0.6) },
   }),
 };
 

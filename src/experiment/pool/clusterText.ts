@@ -1,11 +1,18 @@
-/** Scenarios as text, for jobs that are sent to other processes. */
+/** Serializes scenarios for jobs that are sent to other processes. */
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { fromPlainText, plainText } from '../../util/text/plainText.ts';
 
-/** The cluster of a variant without what runs do not depend on: positions in files, notes, names of files. */
+/**
+ * Serializes a scenario's cluster and clients. Omits the timeline, and data that does not affect a run:
+ * source positions, notes and names.
+ */
 export function clusterText(scenario: Scenario): string {
-  const nowhere = { file: '', line: 1, column: 1 };
-  const bare = <Node extends object>(node: Node) => ({ ...node, at: nowhere, lines: undefined });
+  const noPosition = { file: '', line: 1, column: 1 };
+  const withoutPosition = <Node extends object>(node: Node) => ({
+    ...node,
+    at: noPosition,
+    lines: undefined,
+  });
   const { deployment } = scenario;
   const { redis, sentinels } = deployment;
   return plainText({
@@ -17,24 +24,24 @@ export function clusterText(scenario: Scenario): string {
     deployment: {
       ...deployment,
       name: 'study',
-      redis: redis.map(bare),
-      sentinels: sentinels.map(bare),
+      redis: redis.map(withoutPosition),
+      sentinels: sentinels.map(withoutPosition),
       libraries: undefined,
       notes: [],
     },
   });
 }
 
-/** The last texts that were read: jobs of a variant come one after the other. */
-const MOST_KNOWN = 64;
-const known = new Map<string, unknown>();
+/** Size of the cache of parsed texts. It can be small because the jobs of a variant arrive consecutively. */
+const MAX_CACHE_ENTRIES = 64;
+const cache = new Map<string, unknown>();
 
-/** What a text of {@link plainText} stands for. */
+/** Parses the output of {@link plainText}, and caches the result. */
 export function readOnce<Data>(text: string): Data {
-  const found = known.get(text);
-  if (found !== undefined) return found as Data;
-  if (known.size >= MOST_KNOWN) known.delete(known.keys().next().value!);
+  const cached = cache.get(text);
+  if (cached !== undefined) return cached as Data;
+  if (cache.size >= MAX_CACHE_ENTRIES) cache.delete(cache.keys().next().value!);
   const data = fromPlainText<Data>(text);
-  known.set(text, data);
+  cache.set(text, data);
   return data;
 }

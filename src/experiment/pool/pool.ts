@@ -1,47 +1,50 @@
 /**
- * Processes that carry out tasks. Threads would share one queue for V8's compiler and wait for each other's collector; a process
- * has its own.
+ * A pool of child processes that execute tasks. It uses processes because threads would share V8's compiler
+ * queue and wait for each other's garbage collection.
  */
 import type { ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-/** What a process is told first: which work it is for. */
+/** The first message to a worker process. It selects and configures the task handler. */
 export interface Job<Name = string, Data = unknown> {
   readonly name: Name;
   readonly data: Data;
 }
 
-/** What it answers to each task. */
+/** A worker's reply to one task. */
 export type Reply<Result = unknown> = { readonly result: Result } | { readonly error: unknown };
 
-interface Order<Task, Result> {
+interface PendingTask<Task, Result> {
   readonly task: Task;
   readonly resolve: (result: Result) => void;
   readonly reject: (error: unknown) => void;
 }
 
-/** In MB, half of V8's own: together, the new objects of all processes stay in the cache that their cores share. */
-const YOUNG_OBJECTS = '--max-semi-space-size=8';
+/**
+ * Half of V8's default young generation size (in MB), so that the new objects of all processes fit into the
+ * shared CPU cache.
+ */
+const SEMI_SPACE_FLAG = '--max-semi-space-size=8';
 
 export class Pool<Task, Result> {
   readonly #module: URL;
-  readonly #job: Job;
-  readonly #most: number;
-  readonly #waiting: Order<Task, Result>[] = [];
-  /** With what each is doing. */
-  readonly #processes = new Map<ChildProcess, Order<Task, Result> | null>();
+  readonly #setup: Job;
+  readonly #maxProcesses: number;
+  readonly #queue: PendingTask<Task, Result>[] = [];
+  /** Maps each process to its current task, or to null if the process is idle. */
+  readonly #processes = new Map<ChildProcess, PendingTask<Task, Result> | null>();
 
-  /** @param module of a process (`src/ui/cli/worker.ts`, bundled) */
-  constructor(module: URL, job: Job, most: number) {
+  /** @param module of the worker processes (the bundle of `src/ui/cli/worker.ts`) */
+  constructor(module: URL, setup: Job, maxProcesses: number) {
     this.#module = module;
-    this.#job = job;
-    this.#most = most;
+    this.#setup = setup;
+    this.#maxProcesses = maxProcesses;
   }
 
   run(task: Task): Promise<Result> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ task, resolve, reject });
-      this.#handOut();
+      this.#queue.push({ task, resolve, reject });
+      this.#dispatch();
     });
   }
 
@@ -50,36 +53,40 @@ export class Pool<Task, Result> {
     this.#processes.clear();
   }
 
-  #handOut(): void {
-    const idle = [...this.#processes].find(([, order]) => order === null)?.[0];
-    if (this.#waiting.length === 0 || (idle === undefined && this.#processes.size >= this.#most)) return;
+  #dispatch(): void {
+    const idle = [...this.#processes].find(([, pending]) => pending === null)?.[0];
+    if (this.#queue.length === 0 || (idle === undefined && this.#processes.size >= this.#maxProcesses))
+      return;
     const child = idle ?? this.#start();
-    const order = this.#waiting.shift()!;
-    this.#processes.set(child, order);
-    child.send(order.task as object);
+    const pending = this.#queue.shift()!;
+    this.#processes.set(child, pending);
+    child.send(pending.task as object);
   }
 
   #start(): ChildProcess {
     const { fork } = process.getBuiltinModule('node:child_process');
-    const child = fork(fileURLToPath(this.#module), { serialization: 'advanced', execArgv: [YOUNG_OBJECTS] });
-    const end = (why: unknown) => {
-      const order = this.#processes.get(child);
+    const child = fork(fileURLToPath(this.#module), {
+      serialization: 'advanced',
+      execArgv: [SEMI_SPACE_FLAG],
+    });
+    const onFailure = (error: unknown) => {
+      const pending = this.#processes.get(child);
       this.#processes.delete(child);
-      order?.reject(why);
+      pending?.reject(error);
     };
     child.on('message', (reply: Reply<Result>) => {
-      const order = this.#processes.get(child);
-      if (order == null) return;
+      const pending = this.#processes.get(child);
+      if (pending == null) return;
       this.#processes.set(child, null);
-      this.#handOut();
-      if ('error' in reply) order.reject(reply.error);
-      else order.resolve(reply.result);
+      this.#dispatch();
+      if ('error' in reply) pending.reject(reply.error);
+      else pending.resolve(reply.result);
     });
-    child.on('error', end);
+    child.on('error', onFailure);
     child.on('exit', (code, signal) =>
-      end(new Error(`a process that plays runs has ended: ${signal ?? code}`)),
+      onFailure(new Error(`a process that plays runs has ended: ${signal ?? code}`)),
     );
-    child.send(this.#job);
+    child.send(this.#setup);
     return child;
   }
 }

@@ -1,119 +1,126 @@
-/** Many runs on all cores. Results come in the order of their tasks, so they never depend on the number of processes. */
+/**
+ * Runs many tasks on all cores. Results arrive in task order, so they never depend on the number of
+ * processes.
+ */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { type Job, Pool } from './pool.ts';
 
-/** What is done sooner than this is done before other processes have started. */
-const ALONE_MS = 150;
-/** A signal can only arrive while this process lets go. */
-const BREATH_MS = 50;
-/** Tasks handed out and not yet answered, for each process. */
-const AHEAD = 8;
+/**
+ * Tasks run in this process for this long first, because a short workload finishes before workers could
+ * start.
+ */
+const IN_PROCESS_MS = 150;
+/** Interval for yielding to the event loop, without which signals such as Ctrl-C are not handled. */
+const YIELD_INTERVAL_MS = 50;
+/** Maximum number of pending tasks per process. */
+const MAX_PENDING_PER_PROCESS = 8;
 
 export class Workers<Task, Result> {
-  /** Processes at work; 1: this one alone. */
+  /** Number of processes in use. 1 means that tasks run in this process. */
   count = 1;
-  readonly #perform: (task: Task) => Result;
-  readonly #job: Job;
+  readonly #handler: (task: Task) => Result;
+  readonly #setup: Job;
   readonly #module: URL;
-  readonly #most: number | null;
-  readonly #aloneUntil: number;
+  readonly #maxProcesses: number | null;
+  readonly #inProcessUntil: number;
   #pool: Pool<Task, Result> | null = null;
 
   /**
-   * @param perform does here what another process does for this job
-   * @param module of the others; without such a file this process does everything
-   * @param most processes; null: one a core
-   * @param aloneMs so long it tries to be done before others have started; 0: there is more to do than that, for sure
+   * @param handler executes a task in this process, exactly as a worker would
+   * @param module of the worker processes; if the file does not exist, all tasks run in this process
+   * @param maxProcesses null for one process per core
+   * @param inProcessMs how long tasks run in this process before workers start; pass 0 for a workload known
+   * to be large
    */
   constructor(
-    perform: (task: Task) => Result,
-    job: Job,
+    handler: (task: Task) => Result,
+    setup: Job,
     module: URL,
-    most: number | null = null,
-    aloneMs = ALONE_MS,
+    maxProcesses: number | null = null,
+    inProcessMs = IN_PROCESS_MS,
   ) {
-    this.#aloneUntil = performance.now() + aloneMs;
-    this.#perform = perform;
-    this.#job = job;
+    this.#inProcessUntil = performance.now() + inProcessMs;
+    this.#handler = handler;
+    this.#setup = setup;
     this.#module = module;
-    this.#most = most;
+    this.#maxProcesses = maxProcesses;
   }
 
-  /** Carries out the tasks; ends early, without an error, when `stop` is given. */
+  /** Executes the tasks. Ends early without an error when `stop` is aborted. */
   async *results(tasks: Iterable<Task>, stop: AbortSignal): AsyncGenerator<Result> {
     const queue = tasks[Symbol.iterator]();
-    let breathedAt = performance.now();
-    while (!this.#wantsOthers()) {
+    let yieldedAt = performance.now();
+    while (!this.#shouldUsePool()) {
       const { done, value } = stop.aborted ? { done: true } : queue.next();
       if (done === true) return;
-      yield this.#perform(value as Task);
-      if (performance.now() - breathedAt < BREATH_MS) continue;
+      yield this.#handler(value as Task);
+      if (performance.now() - yieldedAt < YIELD_INTERVAL_MS) continue;
       await new Promise((resolve) => setImmediate(resolve));
-      breathedAt = performance.now();
+      yieldedAt = performance.now();
     }
-    this.#pool ??= new Pool(this.#module, this.#job, this.count);
-    yield* this.#resultsOfOthers(queue, this.#pool, stop);
+    this.#pool ??= new Pool(this.#module, this.#setup, this.count);
+    yield* this.#poolResults(queue, this.#pool, stop);
   }
 
-  /** Carries out one task in this process. */
+  /** Executes one task in this process. */
   here(task: Task): Result {
-    return this.#perform(task);
+    return this.#handler(task);
   }
 
   close(): void {
     this.#pool?.close();
   }
 
-  #wantsOthers(): boolean {
+  #shouldUsePool(): boolean {
     if (this.#pool !== null) return true;
-    if (performance.now() < this.#aloneUntil) return false;
-    this.count = existsSync(this.#module) ? (this.#most ?? availableParallelism()) : 1;
+    if (performance.now() < this.#inProcessUntil) return false;
+    this.count = existsSync(this.#module) ? (this.#maxProcesses ?? availableParallelism()) : 1;
     return this.count > 1;
   }
 
-  async *#resultsOfOthers(
+  async *#poolResults(
     queue: Iterator<Task>,
     pool: Pool<Task, Result>,
     stop: AbortSignal,
   ): AsyncGenerator<Result> {
-    let giveUp = () => {};
-    const stopped = () => giveUp();
-    stop.addEventListener('abort', stopped, { once: true });
+    let cancelWait = () => {};
+    const onAbort = () => cancelWait();
+    stop.addEventListener('abort', onAbort, { once: true });
     try {
-      yield* this.#handedOut(queue, pool, stop, (act) => {
-        giveUp = act;
+      yield* this.#dispatchInOrder(queue, pool, stop, (cancel) => {
+        cancelWait = cancel;
       });
     } finally {
-      stop.removeEventListener('abort', stopped);
+      stop.removeEventListener('abort', onAbort);
     }
   }
 
-  /** `onStop` takes what is to be done when it is stopped while it waits. */
-  async *#handedOut(
+  /** `onStop` registers the callback that cancels the current wait when `stop` is aborted. */
+  async *#dispatchInOrder(
     queue: Iterator<Task>,
     pool: Pool<Task, Result>,
     stop: AbortSignal,
-    onStop: (act: () => void) => void,
+    onStop: (cancel: () => void) => void,
   ): AsyncGenerator<Result> {
-    const waiting: Promise<Result>[] = [];
+    const pending: Promise<Result>[] = [];
     while (!stop.aborted) {
-      while (waiting.length < AHEAD * this.count) {
+      while (pending.length < MAX_PENDING_PER_PROCESS * this.count) {
         const { done, value } = queue.next();
         if (done === true) break;
-        const answer = pool.run(value as Task);
-        // Whoever waits for it hears of its error; nobody does after the end.
-        answer.catch(() => {});
-        waiting.push(answer);
+        const reply = pool.run(value as Task);
+        // Avoid an unhandled rejection if iteration ends early. Errors still reach the consumer below.
+        reply.catch(() => {});
+        pending.push(reply);
       }
-      const first = waiting.shift();
+      const first = pending.shift();
       if (first === undefined) return;
-      const answer = await new Promise<{ readonly result: Result } | null>((resolve, reject) => {
+      const reply = await new Promise<{ readonly result: Result } | null>((resolve, reject) => {
         onStop(() => resolve(null));
         first.then((result) => resolve({ result }), reject);
       });
-      if (answer === null) return;
-      yield answer.result;
+      if (reply === null) return;
+      yield reply.result;
     }
   }
 }

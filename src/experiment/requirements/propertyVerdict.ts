@@ -1,13 +1,13 @@
-/** One law in one run. */
+/** The result of checking one property on one run. `witnessed` is true if the run exercised the property. */
 export interface PropertyVerdict {
-  /** What breaks it, in words; null when it holds or was not put to the test. */
+  /** Description of the violation. Null if the property holds or was not exercised. */
   readonly violation: string | null;
   readonly witnessed: boolean;
-  /** A time limit and the nearest that the run came to it, in milliseconds. */
+  /** A time limit and the observed time that came closest to it, in ms. */
   readonly observed?: {
     readonly bound: number;
     readonly tightest: number;
   };
-  /** What was measured: percentiles and the worst run are found by it. */
+  /** The measured value, used to compute percentiles and to find the worst run. */
   readonly value?: number;
 }

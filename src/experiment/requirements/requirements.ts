@@ -1,4 +1,4 @@
-/** `--require`: what a user demands of every run, or of a percentile of the runs. */
+/** Reads and evaluates `--require` options: conditions on every run, or on a percentile of the runs. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -14,18 +14,18 @@ import type { PropertyVerdict } from './propertyVerdict.ts';
 import { readSentence } from './requirementText.ts';
 
 export interface Requirement {
-  /** As the user wrote it. */
+  /** The requirement as the user wrote it. */
   readonly text: string;
-  /** The same as an entry of a scenario's `expect`, in YAML. */
+  /** The equivalent entry of a scenario's `expect` list, in YAML. */
   readonly yaml: string;
   readonly expectation: Expectation;
-  /** Null: every run has to meet it. */
+  /** Null if every run must meet the requirement. */
   readonly percentile: number | null;
 }
 
 /**
  * Reads requirements for a deployment.
- * @throws InputError, with `--require` in place of a file and the number of the requirement in place of the line.
+ * @throws InputError whose position has the `--require` option in place of a file name.
  */
 export function readRequirements(
   texts: readonly string[],
@@ -38,23 +38,26 @@ export function readRequirements(
   return requirements;
 }
 
-/** Of a deployment, the time without writes is that of an application that no fault hits itself. */
-function ofTheApp(text: string, { isDeployment, scenario }: PreparedRun): string {
-  const isOpen = isDeployment && /^(p\S+ +)?downtime +\S+ +\S+$/.test(text.trim());
-  return isOpen ? `${text.trim()} of ${scenario.clients[0]!.name}` : text;
+/**
+ * For a plain deployment, a downtime limit without a client applies to the first client, which no fault hits
+ * directly.
+ */
+function withDefaultClient(text: string, { isDeployment, scenario }: PreparedRun): string {
+  const lacksClient = isDeployment && /^(p\S+ +)?downtime +\S+ +\S+$/.test(text.trim());
+  return lacksClient ? `${text.trim()} of ${scenario.clients[0]!.name}` : text;
 }
 
-/** What is required of a deployment or a scenario, and the limits that a scenario expects to be kept. */
+/** The upper limits from a scenario's `expect` list, followed by the requirements in `texts`. */
 export function limitsFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
   const { scenario, isDeployment, path } = base;
   const { deployment, clients, expect } = scenario;
   const items: readonly unknown[] = isDeployment ? [] : (parse(readFileSync(path, 'utf8')).expect ?? []);
-  const expected = items.flatMap((item, place): Requirement[] => {
-    const expectation = expect[place]!;
+  const expected = items.flatMap((item, index): Requirement[] => {
+    const expectation = expect[index]!;
     if (limitOf(expectation) === null) return [];
     return [{ text: expectation.text, yaml: JSON.stringify(item), expectation, percentile: null }];
   });
-  const required = [...new Set(texts)].map((text) => ofTheApp(text, base));
+  const required = [...new Set(texts)].map((text) => withDefaultClient(text, base));
   return [
     ...expected,
     ...readRequirements(
@@ -65,20 +68,20 @@ export function limitsFor(base: PreparedRun, texts: readonly string[]): Requirem
   ];
 }
 
-interface Known {
+interface RequirementContext {
   readonly deployment: Deployment;
   readonly clients: readonly string[];
 }
 
-function readRequirement(text: string, known: Known, problems: Problems): Requirement[] {
+function readRequirement(text: string, context: RequirementContext, problems: Problems): Requirement[] {
   const file = `--require "${text}"`;
-  const sentence = readSentence(text, file, problems);
-  if (sentence === null) return [];
-  const { yaml, percentile, columnOf } = sentence;
-  const found: Problems = [];
-  const root = readYaml(`[${yaml}]`, file, found);
-  const [expectation] = root === null ? [] : readExpectations(root, { ...known, problems: found });
-  for (const problem of found) {
+  const parsed = readSentence(text, file, problems);
+  if (parsed === null) return [];
+  const { yaml, percentile, columnOf } = parsed;
+  const yamlProblems: Problems = [];
+  const root = readYaml(`[${yaml}]`, file, yamlProblems);
+  const [expectation] = root === null ? [] : readExpectations(root, { ...context, problems: yamlProblems });
+  for (const problem of yamlProblems) {
     problems.push({ ...problem, at: { ...problem.at, column: columnOf(problem.at.column - 1) } });
   }
   if (expectation === undefined) return [];
@@ -92,7 +95,10 @@ function readRequirement(text: string, known: Known, problems: Problems): Requir
   return [{ text: text.trim(), yaml, expectation, percentile }];
 }
 
-/** The upper limit of a requirement, in the unit of {@link measured}: milliseconds, or a count. */
+/**
+ * The upper limit of a requirement, in the unit of {@link measure}: ms or a count. Null if there is no upper
+ * limit.
+ */
 export function limitOf(expectation: Expectation): number | null {
   switch (expectation.kind) {
     case 'failover':
@@ -107,8 +113,11 @@ export function limitOf(expectation: Expectation): number | null {
   }
 }
 
-/** True when the run can tell: a failover was due, and there is a master to compare acknowledged writes with. */
-function isDecided(expectation: Expectation, run: RunDocument): boolean {
+/**
+ * False if the run cannot decide the requirement: no failover was due, or no master is left to count lost
+ * writes on.
+ */
+function isDecidable(expectation: Expectation, run: RunDocument): boolean {
   if (expectation.kind === 'failover' && expectation.happens) {
     return run.failovers.length > 0 || run.events.some(({ event }) => event === '+odown');
   }
@@ -121,8 +130,11 @@ function clientsOf(run: RunDocument, client: string | null) {
   return run.clients.filter(({ name }) => client === null || name === client);
 }
 
-/** What is measured in one run: milliseconds, or a count; infinite for a failover that did not succeed. */
-function measured(expectation: Expectation, run: RunDocument): number {
+/**
+ * The value that a requirement limits, in ms or as a count. A failover that did not succeed takes infinite
+ * time.
+ */
+function measure(expectation: Expectation, run: RunDocument): number {
   switch (expectation.kind) {
     case 'downtime':
       return downtimeMs(clientsOf(run, expectation.client));
@@ -137,12 +149,15 @@ function measured(expectation: Expectation, run: RunDocument): number {
   }
 }
 
-/** Judges one run, whose scenario expects exactly the requirements; `place` is this one's number among them. */
-export function judgeRequirement(requirement: Requirement, run: RunDocument, place: number): PropertyVerdict {
+/**
+ * Evaluates a requirement on one run. The scenario's `expect` list must hold exactly the requirements, with
+ * this one at `index`.
+ */
+export function judgeRequirement(requirement: Requirement, run: RunDocument, index: number): PropertyVerdict {
   const { expectation, percentile } = requirement;
-  if (!isDecided(expectation, run)) return { violation: null, witnessed: false };
-  const value = limitOf(expectation) === null ? {} : { value: measured(expectation, run) };
+  if (!isDecidable(expectation, run)) return { violation: null, witnessed: false };
+  const value = limitOf(expectation) === null ? {} : { value: measure(expectation, run) };
   if (percentile !== null) return { violation: null, witnessed: true, ...value };
-  const { held, observed } = run.expectations[place]!;
+  const { held, observed } = run.expectations[index]!;
   return { violation: held ? null : `observed ${observed}`, witnessed: true, ...value };
 }

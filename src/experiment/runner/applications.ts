@@ -1,4 +1,7 @@
-/** Whose view of a failover is told: the client libraries that are asked for, those in use, or all that are modelled. */
+/**
+ * Selects the client libraries to simulate: the requested ones, those that the deployment uses, or all
+ * modelled ones.
+ */
 import { LIBRARIES } from '../../../models/client/libraries/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { readLibrary } from '../../domain/scenario/libraries.ts';
@@ -8,23 +11,26 @@ import { type Problems, startOf, throwErrors } from '../../util/parsing/problems
 import { readYaml, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 
 export interface Application {
-  /** As people call it. */
+  /** The name shown in reports. */
   readonly name: string;
   readonly library: LibraryPlan;
-  /** Whoever asks uses it. */
+  /** True if the user requested the library or the deployment uses it. */
   readonly isOwn: boolean;
 }
 
-const WRITTEN = /^(\s*)([^\s{]*)(.*)$/s;
+const CLIENT_SPEC_PATTERN = /^(\s*)([^\s{]*)(.*)$/s;
 
-/** `ioredis { socketTimeout: 2000 }`, with the options as a scenario has them. Throws an InputError. */
+/**
+ * Parses a `--client` value such as `ioredis { socketTimeout: 2000 }`. Options use the scenario syntax.
+ * @throws InputError if the library or an option is invalid.
+ */
 export function readApplication(text: string): Application {
-  const [, before = '', like = '', rest = ''] = WRITTEN.exec(text) ?? [];
+  const [, indent = '', like = '', rest = ''] = CLIENT_SPEC_PATTERN.exec(text) ?? [];
   const problems: Problems = [];
-  const at = { ...startOf('--client'), column: before.length + 1 };
+  const at = { ...startOf('--client'), column: indent.length + 1 };
   const value = { kind: 'scalar', at, value: like, text: like, textColumn: at.column } as const;
   const entries = new Map<string, YamlEntry>([['like', { keyAt: at, value }]]);
-  // Columns are told as they are in the whole text.
+  // Pad the options, so that error columns refer to the whole text.
   const options = rest.trim() === '' ? null : readYaml(rest.padStart(text.length), at.file, problems);
   if (options !== null) entries.set('options', { keyAt: options.at, value: options });
   throwErrors(problems);
@@ -33,33 +39,33 @@ export function readApplication(text: string): Application {
   return { name: text.trim(), library: library!, isOwn: true };
 }
 
-/** Who knows what they use is not told of others. */
+/** The requested libraries, or else the deployment's own, or else all modelled ones. */
 export function applicationsOf(
-  asked: readonly Application[],
+  requested: readonly Application[],
   { libraries: all = [], pinned = [] }: Deployment,
 ): readonly Application[] {
-  if (asked.length > 0) return asked;
-  const usual = (like: string) => ({ library: { like, options: {} } });
-  // Who stays with one server is not helped by what its library does with a Sentinel.
+  if (requested.length > 0) return requested;
+  const withDefaultOptions = (like: string) => ({ library: { like, options: {} } });
+  // Skip services that connect to one fixed server, because they do not use their library's Sentinel support.
   const libraries = all.filter((each) => !pinned.some(({ service }) => service === each.service));
   const used = libraries.map(({ library, service }) => ({
-    ...usual(library),
+    ...withDefaultOptions(library),
     name: `${library} (${service})`,
     isOwn: true,
   }));
   return used.length > 0
     ? used
-    : Object.keys(LIBRARIES).map((name) => ({ ...usual(name), name, isOwn: false }));
+    : Object.keys(LIBRARIES).map((name) => ({ ...withDefaultOptions(name), name, isOwn: false }));
 }
 
-/** The applications of a scenario write through these libraries, each through every one of them. */
+/** Replaces each client of the scenario with one copy per library. */
 export function writingThrough(prepared: PreparedRun, applications: readonly Application[]): PreparedRun {
   if (applications.length === 0) return prepared;
   const { scenario } = prepared;
   const clients = scenario.clients.flatMap((client) =>
-    applications.map(({ library }, place) => {
-      const own = `${client.name}-${library.like.replace('@', '-')}-${place + 1}`;
-      return { ...client, name: applications.length === 1 ? client.name : own, library };
+    applications.map(({ library }, index) => {
+      const uniqueName = `${client.name}-${library.like.replace('@', '-')}-${index + 1}`;
+      return { ...client, name: applications.length === 1 ? client.name : uniqueName, library };
     }),
   );
   return { ...prepared, scenario: { ...scenario, clients } };

@@ -1,4 +1,7 @@
-/** What applications see when their master fails: all of them in one run, each on a machine of its own. */
+/**
+ * Measures what clients experience when their master fails. All clients share one run, each on its own
+ * machine.
+ */
 
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
@@ -30,116 +33,129 @@ export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
 
 export interface Outcome {
-  /** The longest wait for writes from the fault on; a lone acknowledged one does not end it. */
+  /** The longest write outage after the fault. A single acknowledged write does not end an outage. */
   readonly waitMs: number;
   /**
-   * `writes`: it writes to the master that there is. `waits`: not yet, when the run ended. `forsaken`: it waits for a machine that
-   * is gone, and has set itself no time for that: only the kernel ends it, or the machine's return. `gone`: it was on that machine.
+   * The client's final state. `writes`: it writes to the current master. `waits`: it has not resumed writing.
+   * `forsaken`: it is blocked on a dead machine without a timeout, until the kernel gives up or the machine
+   * returns. `gone`: it ran on the failed machine.
    */
   readonly end: 'writes' | 'waits' | 'forsaken' | 'gone';
-  /** Acknowledged writes that are not on the master at the end. */
+  /** Number of acknowledged writes that the final master does not have. */
   readonly lost: number;
-  /** Some of them were acknowledged after the fault. */
+  /** True if some lost writes were acknowledged after the fault. */
   readonly isMisled: boolean;
 }
 
 export interface Trial {
-  /** Of the deployment; its clients and its timeline are replaced. */
+  /** The scenario of the deployment. Its clients and timeline are replaced. */
   readonly scenario: Scenario;
-  /** Whom the fault hits. */
+  /** The master that the faults target. */
   readonly master: string;
-  /** All that have its data, itself too. */
+  /** The master and its replicas. */
   readonly servers: readonly string[];
   readonly seed: number;
-  /** Until clients may find a new master and write to it, in ms after the fault: who still waits then does so for another reason. */
+  /**
+   * The time after the fault by which clients can find the new master and write to it. A longer wait has
+   * another cause.
+   */
   readonly promptMs: number;
 }
 
-/** A client whose waits are of no interest any more once one is not prompt. */
+/**
+ * A client to observe. With `dropsIfSlow`, observation ends as soon as the client fails to recover promptly.
+ */
 export interface Candidate {
   readonly client: ClientPlan;
   readonly isOnTrial: boolean;
 }
 
 const STEP_US = 250_000;
-/** A write is a fresh one for so long. */
-const FRESH_US = 1_000_000;
-const GONE: Outcome = { end: 'gone', waitMs: 0, lost: 0, isMisled: false };
+/** An acknowledgement counts as recent for this long. */
+const RECENT_ACK_US = 1_000_000;
+const CLIENT_DOWN: Outcome = { end: 'gone', waitMs: 0, lost: 0, isMisled: false };
 
 /**
- * What each client sees of each fault, for `longestMs` after it at most. All faults strike the same cluster at the same instant, so
- * what comes before is played once. One on trial that is not prompt is not in the faults that follow.
+ * Measures each client under each fault, for at most `maxDurationMs` after the fault. All faults hit the same
+ * cluster at the same instant, so start-up is simulated once. A `dropsIfSlow` client that recovers slowly is
+ * left out of the remaining faults.
  */
 export function outcomesOf(
-  trial: Trial,
-  candidates: readonly Candidate[],
-  longestMs: number,
+  setup: Trial,
+  observedClients: readonly Candidate[],
+  maxDurationMs: number,
 ): Readonly<Record<FaultName, ReadonlyMap<string, Outcome>>> {
-  const clients = candidates.map(({ client }) => client);
-  const scenario = { ...trial.scenario, clients, timeline: [], durationUs: Math.ceil(longestMs * 1000) };
-  const experiment = new Experiment(preparedFrom(scenario), trial.seed);
+  const clients = observedClients.map(({ client }) => client);
+  const scenario = { ...setup.scenario, clients, timeline: [], durationUs: Math.ceil(maxDurationMs * 1000) };
+  const experiment = new Experiment(preparedFrom(scenario), setup.seed);
   const { world, processByName } = experiment.simulation.cluster;
   const rewind = experiment.checkpoint();
-  let left = candidates;
-  const seen = FAULT_NAMES.map((name) => {
+  let remaining = observedClients;
+  const outcomesByFault = FAULT_NAMES.map((name) => {
     rewind();
-    for (const each of candidates) {
-      if (!left.includes(each)) world.kill(processByName.get(each.client.name)!);
+    for (const each of observedClients) {
+      if (!remaining.includes(each)) world.kill(processByName.get(each.client.name)!);
     }
     const { fault, forUs } = FAULTS[name];
-    experiment.injectUnrecorded(fault([trial.master]), 0, forUs);
-    const outcomes = outcomesIn(experiment, trial, left);
-    left = left.filter(
-      ({ client, isOnTrial }) => !isOnTrial || isPrompt(outcomes.get(client.name)!, trial.promptMs),
+    experiment.injectUnrecorded(fault([setup.master]), 0, forUs);
+    const outcomes = observeClients(experiment, setup, remaining);
+    remaining = remaining.filter(
+      ({ client, isOnTrial }) => !isOnTrial || isPrompt(outcomes.get(client.name)!, setup.promptMs),
     );
     return [name, outcomes];
   });
-  return Object.fromEntries(seen) as Record<FaultName, ReadonlyMap<string, Outcome>>;
+  return Object.fromEntries(outcomesByFault) as Record<FaultName, ReadonlyMap<string, Outcome>>;
 }
 
-/** It wrote to the new master as soon as it could, and was never told of a write that is lost. */
+/**
+ * True if the client wrote to the new master in time and lost no write that was acknowledged after the fault.
+ * A client on the failed machine also passes.
+ */
 export function isPrompt({ end, waitMs, isMisled }: Outcome, promptMs: number): boolean {
   return end === 'gone' || (end === 'writes' && waitMs <= promptMs && !isMisled);
 }
 
-/** Who writes again, or never will, has nothing more to tell and leaves; the run ends with the last. */
-function outcomesIn(
+/**
+ * Records and stops each client once it writes again or cannot recover. The run ends with the last client.
+ */
+function observeClients(
   experiment: Experiment,
   { servers, promptMs }: Trial,
-  candidates: readonly Candidate[],
+  observedClients: readonly Candidate[],
 ): ReadonlyMap<string, Outcome> {
   const { simulation } = experiment;
   const { cluster, zeroUs } = simulation;
   const outcomes = new Map<string, Outcome>();
   const collectOutcomes = (): boolean => {
-    const us = simulation.nowUs;
-    const now = masterAmong(cluster, servers);
-    for (const { client, isOnTrial } of candidates) {
+    const elapsedUs = simulation.nowUs;
+    const master = soleMasterAmong(cluster, servers);
+    for (const { client, isOnTrial } of observedClients) {
       const { name } = client;
       if (outcomes.has(name)) continue;
       const record = processOf(cluster, name).state as WriteRecord | null;
       if (record === null) {
-        outcomes.set(name, GONE);
+        outcomes.set(name, CLIENT_DOWN);
         continue;
       }
-      const end = endOf(cluster, record, now, us >= promptMs * 1000);
-      const isHopeless = isOnTrial && us - sinceAckUs(record, zeroUs) > promptMs * 1000;
-      if (end === 'waits' && !isHopeless && us < simulation.endUs) continue;
-      outcomes.set(name, { end, ...measured(record, now, zeroUs, cluster.world.nowUs) });
+      const end = clientStateOf(cluster, record, master, elapsedUs >= promptMs * 1000);
+      const isTooSlow = isOnTrial && elapsedUs - lastAckUs(record, zeroUs) > promptMs * 1000;
+      if (end === 'waits' && !isTooSlow && elapsedUs < simulation.endUs) continue;
+      outcomes.set(name, { end, ...measureWrites(record, master, zeroUs, cluster.world.nowUs) });
       cluster.world.kill(cluster.processByName.get(name)!);
     }
-    return outcomes.size === candidates.length;
+    return outcomes.size === observedClients.length;
   };
-  if (candidates.length > 0) experiment.runUntil({ fromUs: 0, stepUs: STEP_US, stopWhen: collectOutcomes });
+  if (observedClients.length > 0)
+    experiment.runUntil({ fromUs: 0, stepUs: STEP_US, stopWhen: collectOutcomes });
   return outcomes;
 }
 
-/** The last acknowledged write, or the fault, in µs after it. */
-function sinceAckUs({ ackedAtUs }: WriteRecord, zeroUs: number): number {
+/** The time of the last acknowledged write, in µs after the fault. 0 if none came after the fault. */
+function lastAckUs({ ackedAtUs }: WriteRecord, zeroUs: number): number {
   return Math.max(0, (ackedAtUs.at(-1) ?? zeroUs) - zeroUs);
 }
 
-function measured(
+function measureWrites(
   record: WriteRecord,
   master: RedisState | null,
   zeroUs: number,
@@ -153,7 +169,7 @@ function measured(
   };
 }
 
-function endOf(
+function clientStateOf(
   cluster: Cluster,
   client: WriteRecord,
   master: RedisState | null,
@@ -164,18 +180,18 @@ function endOf(
   return isLate && isBlockedOnDeadPeer(cluster, client.name, isPoweredOff) ? 'forsaken' : 'waits';
 }
 
-/** The one that is a master; null while there is none, or two. */
-function masterAmong(cluster: Cluster, servers: readonly string[]): RedisState | null {
+/** The only master among `servers`. Null if there is none, or more than one. */
+function soleMasterAmong(cluster: Cluster, servers: readonly string[]): RedisState | null {
   const masters = runningRedis(cluster).filter(
     ({ name, state }) => servers.includes(name) && redisView(state).role === 'master',
   );
   return masters.length === 1 ? masters[0]!.state : null;
 }
 
-/** Its last write is a fresh one, and the master has it. */
+/** True if the client's last acknowledged write is recent and `master` has it. */
 function writesTo(cluster: Cluster, master: RedisState, client: WriteRecord): boolean {
   return (
-    hasRecentAck(cluster, client, FRESH_US) &&
+    hasRecentAck(cluster, client, RECENT_ACK_US) &&
     hasKey(master, writeKey(client.name, client.ackedSequences.at(-1)!))
   );
 }

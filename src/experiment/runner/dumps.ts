@@ -1,4 +1,7 @@
-/** Servers with save points and no append-only file: a restart brings back what their latest dump holds. */
+/**
+ * The servers with save points and no append-only file. They restart with the contents of their last RDB
+ * snapshot.
+ */
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 
@@ -6,7 +9,7 @@ export function serversWithDumpAlone({ redis }: Deployment): Deployment['redis']
   return redis.filter(({ config }) => !config.appendonly && config.save.length > 0);
 }
 
-/** At this pace the first of the save points is due again after so long. */
+/** The interval between RDB snapshots if a client writes every `writeMs`. */
 export function savedEveryMs({ save }: Pick<RedisConfig, 'save'>, writeMs: number): number {
   return Math.min(...save.map(({ seconds, changes }) => Math.max(1000 * seconds, changes * writeMs)));
 }

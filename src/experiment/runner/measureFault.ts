@@ -1,6 +1,6 @@
 /**
- * One run of a study: a fault from its beginning until the cluster is in order again. A long fault is played only until nothing
- * changes any more; what its last stretch costs goes on for the rest of it.
+ * Measures the cost of a fault, from its start until the cluster is healthy again. A long fault is simulated
+ * only until the cluster reaches a steady state, and the cost of the last window is extrapolated to the rest.
  */
 
 import type { WriteRecord } from '../../../models/client/state.ts';
@@ -28,70 +28,78 @@ import type { Outcome } from './outcome.ts';
 import { isReplicaReadable } from './readers.ts';
 import { type Cost, Skipped } from './skipped.ts';
 
-/** The state is looked at so often; whoever has not written for so long does not write. */
+/**
+ * The polling interval for the cluster state. A client without an acknowledged write in this time counts as
+ * not writing.
+ */
 const STEP_US = SECOND_US;
 const DAY_US = 86_400 * SECOND_US;
-/** What a fault changes, it has begun to change so long after down-after-milliseconds and min-replicas-max-lag. */
+/**
+ * Every effect of a fault has begun this long after down-after-milliseconds and min-replicas-max-lag expire.
+ */
 const SETTLING_MS = 5000;
-/** Of a fault that changes nothing any more so much is played, to see what it costs. */
-const STRETCH_US = 5 * SECOND_US;
-/** Packets get lost at random: it takes longer to see what that costs. */
-const LOSSY_STRETCH_US = 60 * SECOND_US;
-/** Sentinels tell a server that it is no master any more some ten seconds after they agree on another. */
-const ROLES_US = 16 * SECOND_US;
-/** For an election that has to be repeated, and for a replica to ask for a copy. */
+/** The length of steady state that is simulated to measure its cost. */
+const WINDOW_US = 5 * SECOND_US;
+/** Packet loss is random, so measuring its cost needs a longer window. */
+const LOSSY_WINDOW_US = 60 * SECOND_US;
+/**
+ * Time to wait for the old master's demotion, which comes about ten seconds after the Sentinels switch
+ * masters.
+ */
+const DEMOTION_WAIT_US = 16 * SECOND_US;
+/** Time for a repeated election, and for a replica to request a full resync. */
 const RECOVERY_MS = 120_000;
-/** Whoever still copies after so long will do so for ever. */
-const COPIES_US = 6 * 3600 * SECOND_US;
-/** So long after an application last heard of a machine that is gone, the kernel gives its connection up (tcp_retries2). */
-const KERNEL_PATIENCE_US = 924_600_000;
-/** Where a cluster does not come back by itself, a person makes it write again after so long. */
+/** Full resyncs that are still running after this time are assumed never to finish. */
+const MAX_RESYNC_US = 6 * 3600 * SECOND_US;
+/** The kernel drops a connection this long after the last reply from a dead peer (tcp_retries2). */
+const TCP_TIMEOUT_US = 924_600_000;
+/** The assumed time until an operator restores writes if the cluster does not recover by itself. */
 export const MENDED_AFTER_MS = 30 * 60_000;
 
-interface Patience {
-  /** Nothing of a long fault is skipped; the results hardly depend on it. */
-  readonly playsAll?: boolean;
+interface MeasureOptions {
+  /** Simulate a long fault in full instead of extrapolating. The results barely differ. */
+  readonly simulatesInFull?: boolean;
 }
 
 export function measureFault(
   scenario: Scenario,
-  blows: readonly FaultInjection[],
+  injections: readonly FaultInjection[],
   seed: number,
-  patience: Patience = {},
+  options: MeasureOptions = {},
 ): Outcome {
-  return new Episode(scenario, seed, patience).outcome(blows);
+  return new FaultMeasurement(scenario, seed, options).outcome(injections);
 }
 
-/** The same run as a timeline, to be played again. */
+/** The timeline that replays the run of {@link measureFault} with the same arguments. */
 export function timelineOf(
   scenario: Scenario,
-  blows: readonly FaultInjection[],
+  injections: readonly FaultInjection[],
   seed: number,
 ): Pick<Scenario, 'timeline' | 'durationUs'> {
-  const episode = new Episode(scenario, seed);
-  episode.outcome(blows);
-  return episode.timeline;
+  const measurement = new FaultMeasurement(scenario, seed);
+  measurement.outcome(injections);
+  return measurement.timeline;
 }
 
-/** The same for all runs of a variant, so that they share what follows from it. */
-const openEnded = memoize((scenario: Scenario) => preparedFrom({ ...scenario, durationUs: DAY_US }));
+/** Memoized, so that all runs of a variant share one prepared run and the data derived from it. */
+const prepareOpenEnded = memoize((scenario: Scenario) => preparedFrom({ ...scenario, durationUs: DAY_US }));
 
-class Episode {
+class FaultMeasurement {
   readonly #experiment: Experiment;
-  readonly #play: Simulation;
+  readonly #simulation: Simulation;
   readonly #master: string;
-  readonly #patience: Patience;
+  readonly #options: MeasureOptions;
   readonly #settledAfterUs: number;
   readonly #retriedAfterUs: number;
   readonly #skipped = new Skipped();
-  /** Spans in milliseconds. */
-  readonly #unreadable: Gap[] = [];
+  /** The intervals without a readable replica, in ms. */
+  readonly #readOutages: Gap[] = [];
 
-  constructor(scenario: Scenario, seed: number, patience: Patience = {}) {
-    this.#patience = patience;
+  constructor(scenario: Scenario, seed: number, options: MeasureOptions = {}) {
+    this.#options = options;
     const { deployment } = scenario;
-    this.#experiment = new Experiment(openEnded(scenario), seed);
-    this.#play = this.#experiment.simulation;
+    this.#experiment = new Experiment(prepareOpenEnded(scenario), seed);
+    this.#simulation = this.#experiment.simulation;
     this.#master = firstMaster(deployment);
     const lagSec = Math.max(
       ...deployment.redis.map(({ config }) =>
@@ -103,157 +111,168 @@ class Episode {
     this.#retriedAfterUs = this.#settledAfterUs + 2000 * greatest(deployment, 'failoverTimeoutMs');
   }
 
-  outcome(blows: readonly FaultInjection[]): Outcome {
-    this.#play.runTo(0);
-    this.#letDumpsAge();
-    let isInOrder = true;
-    for (const blow of blows) {
-      this.#strike(blow);
-      isInOrder = blow.isFinal ? this.#isReplaced() : this.#recover();
+  outcome(injections: readonly FaultInjection[]): Outcome {
+    this.#simulation.runTo(0);
+    this.#ageSnapshots();
+    let isRecovered = true;
+    for (const injection of injections) {
+      this.#inject(injection);
+      isRecovered = injection.isFinal ? this.#isReplaced() : this.#recover();
     }
-    return this.#measured(isInOrder);
+    return this.#computeOutcome(isRecovered);
   }
 
   get timeline(): Pick<Scenario, 'timeline' | 'durationUs'> {
-    return { timeline: this.#play.timeline.entries, durationUs: this.#play.nowUs };
+    return { timeline: this.#simulation.timeline.entries, durationUs: this.#simulation.nowUs };
   }
 
-  /** A fault finds dumps as old as luck has it, and a restart loses what was written since. */
-  #letDumpsAge(): void {
-    const play = this.#play;
-    const { deployment, clients } = play.cluster.scenario;
+  /**
+   * Gives the RDB snapshots a random age before the fault, because a restart loses all writes since the last
+   * snapshot.
+   */
+  #ageSnapshots(): void {
+    const simulation = this.#simulation;
+    const { deployment, clients } = simulation.cluster.scenario;
     const servers = serversWithDumpAlone(deployment);
     if (servers.length === 0) return;
     const names = servers.map(({ name }) => name);
     this.#experiment.inject([{ do: 'command', target: names, words: ['BGSAVE'] }]);
-    this.#runUntil(() => runningRedis(play.cluster).every(({ state }) => state.child === null));
-    const fromUs = play.nowUs;
+    this.#runUntil(() => runningRedis(simulation.cluster).every(({ state }) => state.child === null));
+    const fromUs = simulation.nowUs;
     const everyMs = savedEveryMs(servers[0]!.config, clients[0]!.writeUs! / 1000);
-    const luck = (bitsOf(play.cluster.world.plan.seed, 'dumps/age') >>> 0) / 0x100000000;
-    play.runTo(fromUs + STRETCH_US);
-    this.#skipped.add({ fromUs, toUs: play.nowUs, byUs: Math.round(1000 * everyMs * luck) });
+    const random = (bitsOf(simulation.cluster.world.plan.seed, 'dumps/age') >>> 0) / 0x100000000;
+    simulation.runTo(fromUs + WINDOW_US);
+    this.#skipped.add({ fromUs, toUs: simulation.nowUs, byUs: Math.round(1000 * everyMs * random) });
     this.#runUntil(() => true);
   }
 
   /** Runs at least one step, and notes the steps after which no replica is readable. */
   #runUntil(isDone: () => boolean, untilUs = Number.POSITIVE_INFINITY): void {
-    const simulation = this.#play;
+    const simulation = this.#simulation;
     let fromUs = simulation.nowUs;
     const stopWhen = (): boolean => {
       const toUs = simulation.nowUs;
       if (!isReplicaReadable(simulation.cluster, APPLICATION))
-        this.#unreadable.push([fromUs / 1000, toUs / 1000]);
+        this.#readOutages.push([fromUs / 1000, toUs / 1000]);
       fromUs = toUs;
       return isDone();
     };
     this.#experiment.runUntil({ untilUs, stepUs: STEP_US, stopWhen });
   }
 
-  #strike({ begin, end, forMs, isFinal, timeline }: FaultInjection): void {
-    const play = this.#play;
-    const beganUs = play.nowUs;
-    const endsUs = beganUs + 1000 * forMs;
-    for (const { atUs, verb } of timeline ?? []) play.add({ atUs: beganUs + 1 + atUs, verb });
+  #inject({ begin, end, forMs, isFinal, timeline }: FaultInjection): void {
+    const simulation = this.#simulation;
+    const startUs = simulation.nowUs;
+    const endUs = startUs + 1000 * forMs;
+    for (const { atUs, verb } of timeline ?? []) simulation.add({ atUs: startUs + 1 + atUs, verb });
     this.#experiment.inject(begin);
-    const stretchUs = this.#stretchUs(begin);
-    const maySkip = !this.#patience.playsAll && timeline === undefined;
+    const windowUs = this.#windowUs(begin);
+    const maySkip = !this.#options.simulatesInFull && timeline === undefined;
     this.#runUntil(() => {
       if (isFinal && this.#isReplaced()) return true;
-      if (!maySkip || play.nowUs + STEP_US >= endsUs) return false;
-      if (!this.#isSettled(play.nowUs - beganUs, stretchUs)) return false;
-      const byUs = Math.min(endsUs - play.nowUs, this.#isBlocked() ? this.#blockedForUs() : DAY_US * 365);
-      this.#skipped.add({ fromUs: play.nowUs - stretchUs, toUs: play.nowUs, byUs });
+      if (!maySkip || simulation.nowUs + STEP_US >= endUs) return false;
+      if (!this.#isSettled(simulation.nowUs - startUs, windowUs)) return false;
+      const skippedUs = Math.min(
+        endUs - simulation.nowUs,
+        this.#isBlocked() ? this.#blockedForUs() : DAY_US * 365,
+      );
+      this.#skipped.add({ fromUs: simulation.nowUs - windowUs, toUs: simulation.nowUs, byUs: skippedUs });
       return true;
-    }, endsUs);
+    }, endUs);
     this.#experiment.inject(end);
   }
 
-  #stretchUs(verbs: readonly Action[]): number {
-    return verbs.some((verb) => verb.do === 'network') ? LOSSY_STRETCH_US : STRETCH_US;
+  #windowUs(actions: readonly Action[]): number {
+    return actions.some((action) => action.do === 'network') ? LOSSY_WINDOW_US : WINDOW_US;
   }
 
   get #writer(): WriteRecord {
-    return processOf(this.#play.cluster, APPLICATION).state as WriteRecord;
+    return processOf(this.#simulation.cluster, APPLICATION).state as WriteRecord;
   }
 
-  /** The last write was acknowledged less than a step ago. */
-  #writes(): boolean {
-    return hasRecentAck(this.#play.cluster, this.#writer, STEP_US);
+  /** True if the last write was acknowledged less than one step ago. */
+  #isWriting(): boolean {
+    return hasRecentAck(this.#simulation.cluster, this.#writer, STEP_US);
   }
 
-  /** Another master takes the application's writes. */
+  /** True if a new master accepts the client's writes. */
   #isReplaced(): boolean {
-    const master = singleMaster(this.#play.cluster, this.#master);
-    return master !== null && master !== this.#master && this.#writes();
+    const master = singleMaster(this.#simulation.cluster, this.#master);
+    return master !== null && master !== this.#master && this.#isWriting();
   }
 
-  /** Nothing will change until the fault ends, or the kernel gives up. */
-  #isSettled(lastedUs: number, stretchUs: number): boolean {
-    if (lastedUs < this.#settledAfterUs + stretchUs) return false;
-    // Whoever has not ended a failover by then never will: a Sentinel that cannot write its file, for one.
-    if (lastedUs >= 2 * this.#retriedAfterUs) return true;
-    if (isSeenBySentinels(this.#play.cluster, 'failover_in_progress')) return false;
-    if (this.#awaitsRoles()) return false;
-    if (this.#writes() || this.#isBlocked()) return true;
-    return !isSeenBySentinels(this.#play.cluster, 'o_down') || lastedUs >= this.#retriedAfterUs + stretchUs;
+  /** True if nothing will change until the fault ends or the kernel drops the client's connection. */
+  #isSettled(elapsedUs: number, windowUs: number): boolean {
+    if (elapsedUs < this.#settledAfterUs + windowUs) return false;
+    // A failover that is unfinished by now never finishes, e.g. if a Sentinel cannot write its config file.
+    if (elapsedUs >= 2 * this.#retriedAfterUs) return true;
+    if (isSeenBySentinels(this.#simulation.cluster, 'failover_in_progress')) return false;
+    if (this.#awaitsDemotion()) return false;
+    if (this.#isWriting() || this.#isBlocked()) return true;
+    return (
+      !isSeenBySentinels(this.#simulation.cluster, 'o_down') || elapsedUs >= this.#retriedAfterUs + windowUs
+    );
   }
 
-  /** An old master that takes writes would be thought to do so to the end. */
-  #awaitsRoles(): boolean {
-    const { nowUs } = this.#play.cluster.world;
-    const last = this.#play.recorder.announcements.findLast(({ event }) => event === '+switch-master');
-    return last !== undefined && nowUs - last.atUs < ROLES_US;
+  /**
+   * True while an old master may still await demotion. Extrapolating now would assume that it takes writes
+   * until the fault ends.
+   */
+  #awaitsDemotion(): boolean {
+    const { nowUs } = this.#simulation.cluster.world;
+    const last = this.#simulation.recorder.announcements.findLast(({ event }) => event === '+switch-master');
+    return last !== undefined && nowUs - last.atUs < DEMOTION_WAIT_US;
   }
 
   #isBlocked(): boolean {
-    return isBlockedOnDeadPeer(this.#play.cluster, APPLICATION);
+    return isBlockedOnDeadPeer(this.#simulation.cluster, APPLICATION);
   }
 
   #blockedForUs(): number {
-    const lastUs = this.#writer.ackedAtUs.at(-1) ?? this.#play.zeroUs;
-    return Math.max(0, lastUs + KERNEL_PATIENCE_US - this.#play.cluster.world.nowUs);
+    const lastUs = this.#writer.ackedAtUs.at(-1) ?? this.#simulation.zeroUs;
+    return Math.max(0, lastUs + TCP_TIMEOUT_US - this.#simulation.cluster.world.nowUs);
   }
 
-  /** Waits until all is as it should be; false when that does not happen. */
+  /** Runs until the cluster is healthy. Returns false if it does not recover in time. */
   #recover(): boolean {
-    const play = this.#play;
+    const simulation = this.#simulation;
     const idleUs = this.#retriedAfterUs + 1000 * RECOVERY_MS;
-    const latestUs = play.nowUs + COPIES_US;
-    let untilUs = play.nowUs + idleUs;
+    const latestUs = simulation.nowUs + MAX_RESYNC_US;
+    let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {
-      if (isCopying(play.cluster)) untilUs = Math.min(latestUs, play.nowUs + idleUs);
-      return this.#isInOrder() || play.nowUs >= untilUs;
+      if (isCopying(simulation.cluster)) untilUs = Math.min(latestUs, simulation.nowUs + idleUs);
+      return this.#isRecovered() || simulation.nowUs >= untilUs;
     });
-    return this.#isInOrder();
+    return this.#isRecovered();
   }
 
-  #isInOrder(): boolean {
-    return this.#writes() && isHealthy(this.#play.cluster, this.#master);
+  #isRecovered(): boolean {
+    return this.#isWriting() && isHealthy(this.#simulation.cluster, this.#master);
   }
 
-  #measured(isInOrder: boolean): Outcome {
-    const { zeroUs, nowUs } = this.#play;
+  #computeOutcome(isRecovered: boolean): Outcome {
+    const { zeroUs, nowUs } = this.#simulation;
     const { ackedAtUs } = this.#writer;
     const gaps = gapsEndingAfter(gapsOf(ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs), 0);
-    const restMs = this.#writes() ? 0 : MENDED_AFTER_MS;
-    const whole = (cost: Cost) => this.#skipped.extended(nowUs / 1000, cost);
-    const withoutWrites = restMs + whole((from, to) => totalOutageMs.within(gaps, from, to));
-    const withoutReplicas = whole((from, to) => totalOutageMs.within(this.#unreadable, from, to));
-    // What was acknowledged just before the fault is lost by it too.
+    const manualRecoveryMs = this.#isWriting() ? 0 : MENDED_AFTER_MS;
+    const extrapolate = (cost: Cost) => this.#skipped.extended(nowUs / 1000, cost);
+    const withoutWrites = manualRecoveryMs + extrapolate((from, to) => totalOutageMs.within(gaps, from, to));
+    const withoutReplicas = extrapolate((from, to) => totalOutageMs.within(this.#readOutages, from, to));
+    // Writes acknowledged just before the fault also count as lost by it.
     const lostAtMs = this.#lostAtUs().map((us) => Math.max(0, us - zeroUs) / 1000);
-    const lost = whole((from, to) => lostAtMs.filter((t) => t >= from && t < to).length);
+    const lost = extrapolate((from, to) => lostAtMs.filter((t) => t >= from && t < to).length);
     const longest = longestOutageMs.extrapolated(gaps, this.#skipped.skips);
-    const run = this.#play.said;
-    const isReplaced = this.#play.recorder.announcements.some(
+    const run = this.#simulation.said;
+    const isReplaced = this.#simulation.recorder.announcements.some(
       ({ event, message, atUs }) => event === 'role-changed' && message === 'master' && atUs > zeroUs,
     );
     const figures = {
       withoutWrites,
       withoutReplicas,
       lost,
-      downtime: longest + restMs,
-      isStuck: !isInOrder,
-      isEmptied: this.#isEmptied(),
+      downtime: longest + manualRecoveryMs,
+      isStuck: !isRecovered,
+      isEmptied: this.#hasLostAllData(),
     };
     if (!isReplaced) return { ...figures, needless: 0, twoMasters: 0, failover: null };
     const [first] = promotionsOf(run);
@@ -265,22 +284,22 @@ class Episode {
     };
   }
 
-  get #holder(): RedisState | undefined {
-    const { cluster } = this.#play;
+  get #finalMaster(): RedisState | undefined {
+    const { cluster } = this.#simulation;
     const name = singleMaster(cluster, this.#master) ?? currentMaster(cluster);
     return runningRedis(cluster).find((node) => node.name === name)?.state;
   }
 
-  /** Of the data set that was there from the beginning less than half is left. */
-  #isEmptied(): boolean {
-    const { keys } = this.#play.cluster.scenario.dataset;
-    const holder = this.#holder;
-    return holder !== undefined && redisView(holder).keys < keys / 2;
+  /** True if less than half of the initial data set is left. */
+  #hasLostAllData(): boolean {
+    const { keys } = this.#simulation.cluster.scenario.dataset;
+    const master = this.#finalMaster;
+    return master !== undefined && redisView(master).keys < keys / 2;
   }
 
-  /** When the writes were acknowledged that the master does not have in the end. */
+  /** The acknowledgement times of the writes that the final master does not have. */
   #lostAtUs(): number[] {
-    const holder = this.#holder;
-    return holder === undefined ? [] : lostWriteTimesUs(this.#writer, holder);
+    const master = this.#finalMaster;
+    return master === undefined ? [] : lostWriteTimesUs(this.#writer, master);
   }
 }

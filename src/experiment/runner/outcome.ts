@@ -1,14 +1,18 @@
-/** What a year costs; the names are those of a run's figures (`src/domain/metrics/figures.ts`), and one that only a study has. */
+/**
+ * The cost figures of a study: write downtime, false failovers (`needless`), lost writes, split-brain time
+ * (`twoMasters`) and time without a readable replica. All but the last are named as in
+ * `src/domain/metrics/figures.ts`.
+ */
 export type YearFigure = 'withoutWrites' | 'needless' | 'lost' | 'twoMasters' | 'withoutReplicas';
 
-/** What one run cost; figures as in a year, in ms or counts. */
+/** The cost of one run, in ms or as counts. */
 export interface Outcome extends Readonly<Record<YearFigure, number>> {
   /** The longest time without an acknowledged write. */
   readonly downtime: number;
-  /** From the fault until Sentinels name a new master; null without a failover. */
+  /** Time from the fault until Sentinels report a new master. Null if there was no failover. */
   readonly failover: number | null;
-  /** The cluster did not come back by itself. */
+  /** True if the cluster did not recover by itself. */
   readonly isStuck: boolean;
-  /** All data is gone: a server came back empty, and the others copied it. */
+  /** True if all data was lost: a server restarted empty, and the others resynchronized from it. */
   readonly isEmptied: boolean;
 }

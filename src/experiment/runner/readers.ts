@@ -1,9 +1,9 @@
-/** What those notice who read from replicas. */
+/** Checks whether clients can read from replicas. */
 import { isOpen } from '../../../models/network/conditions.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf, runningRedis } from '../../simulation/run/roles.ts';
 
-/** Some replica can be reached from this client, and answers: it has its data, be they old. */
+/** True if the client can reach a replica that serves reads, even if its data is stale. */
 export function isReplicaReadable(cluster: Cluster, client: string): boolean {
   const { network } = cluster.world.state;
   const { machine } = processOf(cluster, client);

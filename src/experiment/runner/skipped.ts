@@ -1,32 +1,38 @@
-/** Parts of a run that were not played: what the stretch before one costs goes on for as long as it lasts. */
+/**
+ * Tracks the fast-forwarded parts of a run, and extrapolates their cost from the window simulated just before
+ * each.
+ */
 import type { Skip } from '../../domain/metrics/outage.ts';
 
-/** What a span of the play costs. */
+/** Returns the cost of an interval of simulated time. */
 export type Cost = (fromMs: number, toMs: number) => number;
 
-/** The stretch that was played, and for how much of the rest it stands. */
-interface Stretch {
+/** A simulated window, and the length of the skipped time that it represents. */
+interface SampleWindow {
   readonly fromUs: number;
   readonly toUs: number;
   readonly byUs: number;
 }
 
 export class Skipped {
-  readonly #stretches: Stretch[] = [];
+  readonly #windows: SampleWindow[] = [];
 
-  add(stretch: Stretch): void {
-    this.#stretches.push(stretch);
+  add(window: SampleWindow): void {
+    this.#windows.push(window);
   }
 
   get skips(): Skip[] {
-    return this.#stretches.map(({ toUs, byUs }) => ({ atMs: toUs / 1000, durationMs: byUs / 1000 }));
+    return this.#windows.map(({ toUs, byUs }) => ({ atMs: toUs / 1000, durationMs: byUs / 1000 }));
   }
 
-  /** What the whole run costs, of which so much was played. */
-  extended(playedMs: number, cost: Cost): number {
-    const more = this.#stretches.map(
+  /**
+   * The total cost of a run: the cost of the first `simulatedMs`, plus the extrapolated cost of the skipped
+   * time.
+   */
+  extended(simulatedMs: number, cost: Cost): number {
+    const skippedCosts = this.#windows.map(
       ({ fromUs, toUs, byUs }) => (cost(fromUs / 1000, toUs / 1000) * byUs) / (toUs - fromUs),
     );
-    return more.reduce((sum, each) => sum + each, cost(0, playedMs));
+    return skippedCosts.reduce((sum, each) => sum + each, cost(0, simulatedMs));
   }
 }

@@ -1,4 +1,4 @@
-/** Studies of the example deployment, as the command line asks for them. */
+/** Builds studies of the example deployment, as the command line would. */
 import { readDimension } from '../../../src/analysis/study/dimensions.ts';
 import { planStudy } from '../../../src/analysis/study/plan.ts';
 import type { Study } from '../../../src/analysis/study/study.ts';
@@ -6,7 +6,7 @@ import type { Question } from '../../../src/analysis/study/studyFile.ts';
 
 export const EXAMPLE = 'examples/redis-ha';
 
-export function asked(vary: readonly string[], more: Partial<Question> = {}): Question {
+export function asked(vary: readonly string[], overrides: Partial<Question> = {}): Question {
   return {
     question: null,
     places: [{ path: EXAMPLE, reading: {} }],
@@ -15,10 +15,10 @@ export function asked(vary: readonly string[], more: Partial<Question> = {}): Qu
     faults: null,
     require: [],
     application: null,
-    ...more,
+    ...overrides,
   };
 }
 
-export function studyOf(vary: readonly string[], more: Partial<Question> = {}, runs = 200): Study {
-  return planStudy(asked(vary, more), { seed: 1, runs, timeMs: null, build: 'test', command: '' });
+export function studyOf(vary: readonly string[], overrides: Partial<Question> = {}, runs = 200): Study {
+  return planStudy(asked(vary, overrides), { seed: 1, runs, timeMs: null, build: 'test', command: '' });
 }

@@ -4,67 +4,67 @@ import { studentQuantile, sumOf, unseenBound } from '../../../src/analysis/study
 import { quantileBounds } from '../../../src/domain/metrics/quantile.ts';
 import { lengthMs, normalQuantile, weightsOf } from '../../../src/experiment/faults/lengths.ts';
 
-test('quantiles of the normal and of Student’s distribution are those of tables', () => {
+test('normal and Student’s t quantiles match published tables', () => {
   expect(normalQuantile(0.975)).toBeCloseTo(1.959964, 5);
   expect(normalQuantile(0.001)).toBeCloseTo(-3.090232, 5);
   expect(studentQuantile(0.025, 10)).toBeCloseTo(2.228, 2);
   expect(studentQuantile(0.025, 30)).toBeCloseTo(2.042, 3);
 });
 
-test('the bounds of a 99th percentile need 368 values', () => {
-  const values = (count: number) => Array.from({ length: count }, (_, place) => place + 1);
+test('an upper bound for the 99th percentile needs 368 values', () => {
+  const values = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
   expect(quantileBounds(values(367), 99, 0.05).high).toBeNull();
   expect(quantileBounds(values(368), 99, 0.05).high).toBe(368);
   expect(quantileBounds(values(10), 50, 0.05)).toEqual({ low: 2, high: 9 });
 });
 
-test('95 % intervals of a sum of skewed means hold it in 92 to 98 % of the cases', () => {
-  const luck = createStream(1, 'estimate');
-  const drawn = (scale: number) =>
-    Array.from({ length: 20 }, () => -scale * Math.log((drawUint32(luck) + 0.5) / 2 ** 32));
-  let held = 0;
+test('95 % intervals of a sum of skewed means cover the true value in 92 to 98 % of cases', () => {
+  const rng = createStream(1, 'estimate');
+  const sample = (scale: number) =>
+    Array.from({ length: 20 }, () => -scale * Math.log((drawUint32(rng) + 0.5) / 2 ** 32));
+  let covered = 0;
   for (let study = 0; study < 1000; study++) {
-    const { low, high } = sumOf([1, 3, 0.5].map((scale) => ({ rounds: drawn(scale) })));
-    if (low <= 4.5 && high! >= 4.5) held++;
+    const { low, high } = sumOf([1, 3, 0.5].map((scale) => ({ rounds: sample(scale) })));
+    if (low <= 4.5 && high! >= 4.5) covered++;
   }
-  expect(held).toBeGreaterThan(920);
-  expect(held).toBeLessThan(980);
+  expect(covered).toBeGreaterThan(920);
+  expect(covered).toBeLessThan(980);
 });
 
-test('95 % intervals hold a sum of something constant and of what few rounds rarely show', () => {
-  const luck = createStream(2, 'estimate');
-  const uniform = () => (drawUint32(luck) + 0.5) / 2 ** 32;
+test('95 % intervals cover a sum of constant terms and rare events with few rounds', () => {
+  const rng = createStream(2, 'estimate');
+  const uniform = () => (drawUint32(rng) + 0.5) / 2 ** 32;
   const rare = () => Array.from({ length: 12 }, () => (uniform() < 0.4 ? 20 * uniform() : 0));
   const few = () => Array.from({ length: 3 }, () => 10 + uniform());
-  let held = 0;
+  let covered = 0;
   for (let study = 0; study < 1000; study++) {
     const { low, high } = sumOf([rare(), few(), [60, 60, 60]].map((rounds) => ({ rounds })));
-    if (low <= 74.5 && high! >= 74.5) held++;
+    if (low <= 74.5 && high! >= 74.5) covered++;
   }
-  expect(held).toBeGreaterThan(920);
-  expect(held).toBeLessThan(980);
+  expect(covered).toBeGreaterThan(920);
+  expect(covered).toBeLessThan(980);
 });
 
-test('95 % intervals hold the mean of something frequent with a long tail', () => {
-  const luck = createStream(3, 'estimate');
-  const drawn = () => 10 - Math.log((drawUint32(luck) + 0.5) / 2 ** 32);
-  let held = 0;
+test('95 % intervals cover the mean of a long-tailed distribution', () => {
+  const rng = createStream(3, 'estimate');
+  const sample = () => 10 - Math.log((drawUint32(rng) + 0.5) / 2 ** 32);
+  let covered = 0;
   for (let study = 0; study < 4000; study++) {
-    const { low, high } = sumOf([{ rounds: Array.from({ length: 12 }, drawn) }]);
-    if (low <= 11 && high! >= 11) held++;
+    const { low, high } = sumOf([{ rounds: Array.from({ length: 12 }, sample) }]);
+    if (low <= 11 && high! >= 11) covered++;
   }
-  expect(held / 4000).toBeGreaterThan(0.92);
-  expect(held / 4000).toBeLessThan(0.98);
+  expect(covered / 4000).toBeGreaterThan(0.92);
+  expect(covered / 4000).toBeLessThan(0.98);
 });
 
-test('what 100 runs never showed has an upper bound, and more runs a lower one', () => {
+test('an unobserved event has an upper bound that falls with more runs', () => {
   expect(unseenBound([1], 100)).toBeCloseTo(0.0362, 3);
   expect(unseenBound([0.5, 0.5], 400)).toBeLessThan(unseenBound([0.5, 0.5], 100));
 });
 
-test('strata stand for all faults, and lengths have the median and the tail that they are given', () => {
-  const stall = { kind: 'pareto', leastMs: 1000, slope: 1.5, mostMs: 120_000 } as const;
-  expect(weightsOf(stall).reduce((sum, weight) => sum + weight)).toBeCloseTo(1, 12);
-  expect(lengthMs(stall, 0.5)).toBe(1587);
+test('stratum weights sum to 1, and durations have the configured median and tail', () => {
+  const pause = { kind: 'pareto', leastMs: 1000, slope: 1.5, mostMs: 120_000 } as const;
+  expect(weightsOf(pause).reduce((sum, weight) => sum + weight)).toBeCloseTo(1, 12);
+  expect(lengthMs(pause, 0.5)).toBe(1587);
   expect(lengthMs({ kind: 'lognormal', medianMs: 1000, sigma: 1 }, 0.05)).toBe(5180);
 });

@@ -6,8 +6,11 @@ import { studyOf } from '../../../src/study.ts';
 const FOLDER = 'examples/studies';
 const INDEX = readFileSync('docs/studies.md', 'utf8').replace(/\s+/g, ' ');
 
-/** The comment below the line for editors. */
-function answerIn(text: string): string {
+/**
+ * The expected result of an example study: the comment block after the file's first line, which is an editor
+ * directive.
+ */
+function documentedAnswer(text: string): string {
   const lines = text.split('\n').slice(1);
   const end = lines.findIndex((line) => !line.startsWith('# '));
   return lines
@@ -17,12 +20,12 @@ function answerIn(text: string): string {
 }
 
 test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
-  '%s can be played, and the index has its question and its answer',
+  '%s is a valid study, and docs/studies.md lists its question and result',
   (name) => {
     const path = join(FOLDER, name);
     const { question, variants } = studyOf(path);
     expect(variants.length).toBeGreaterThan(1);
-    const answer = answerIn(readFileSync(path, 'utf8'));
+    const answer = documentedAnswer(readFileSync(path, 'utf8'));
     expect(answer).not.toBe('');
     expect(INDEX).toContain(`[${question}](../${path})`);
     expect(INDEX).toContain(answer);

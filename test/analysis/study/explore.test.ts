@@ -14,24 +14,24 @@ import { inOrder } from './players.ts';
 
 const stop = new AbortController().signal;
 
-/** Plays in this process, the last job first. */
-function backwards(): JobExecutor & { played: number } {
-  const player = {
-    played: 0,
+/** An executor that runs jobs in this process, in reverse order, and counts them. */
+function reverseExecutor(): JobExecutor & { jobCount: number } {
+  const executor = {
+    jobCount: 0,
     async *play(jobs: Parameters<JobExecutor['play']>[0]) {
       for (const job of jobs.toReversed()) {
-        player.played++;
+        executor.jobCount++;
         yield runJob(job);
       }
     },
     close: async () => {},
   };
-  return player;
+  return executor;
 }
 
-async function answerTo(study: Study, player: JobExecutor): Promise<Answer> {
+async function finalAnswer(study: Study, executor: JobExecutor): Promise<Answer> {
   let last: Answer | null = null;
-  for await (const answer of explore(study, { player, stop })) last = answer;
+  for await (const answer of explore(study, { player: executor, stop })) last = answer;
   return last!;
 }
 
@@ -39,36 +39,36 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
   const study = studyOf(['down-after-milliseconds=1s,5s'], { faults }, 100);
 
-  test('the answer depends neither on the order of the results nor on a kill in the middle', async () => {
+  test('the result is the same for any job order, and after resuming from a truncated cache', async () => {
     const file = join(temporaryFolder(), 'results.jsonl');
-    const answer = await answerTo(study, remembering(inOrder, file));
-    expect(await answerTo(study, backwards())).toEqual(answer);
+    const answer = await finalAnswer(study, remembering(inOrder, file));
+    expect(await finalAnswer(study, reverseExecutor())).toEqual(answer);
     const bytes = readFileSync(file, 'utf8');
     writeFileSync(file, bytes.slice(0, bytes.length / 2));
-    const rest = backwards();
-    expect(await answerTo(study, remembering(rest, file))).toEqual(answer);
-    expect(rest.played).toBeGreaterThan(0);
+    const resumed = reverseExecutor();
+    expect(await finalAnswer(study, remembering(resumed, file))).toEqual(answer);
+    expect(resumed.jobCount).toBeGreaterThan(0);
     appendFileSync(file, '{"key":"torn');
-    const none = backwards();
-    expect(await answerTo(study, remembering(none, file))).toEqual(answer);
-    expect(none.played).toBe(0);
+    const fullyCached = reverseExecutor();
+    expect(await finalAnswer(study, remembering(fullyCached, file))).toEqual(answer);
+    expect(fullyCached.jobCount).toBe(0);
   });
 
-  test('5 s is what the deployment has, and has fewer needless failovers', async () => {
-    const { variants, recommended } = await answerTo(study, inOrder);
+  test('recommends the current 5 s, which has fewer false failovers', async () => {
+    const { variants, recommended } = await finalAnswer(study, inOrder);
     const [fast, slow] = variants;
     expect(slow!.isCurrent).toBe(true);
     expect(fast!.year.needless.value).toBeGreaterThan(slow!.year.needless.value);
     expect(recommended).toBe('5 s');
   });
 
-  test('no variant meets what is required: the closest is named, and by how much it misses', async () => {
-    const impatient = studyOf(
+  test('names the closest variant and its shortfall if no variant meets the requirements', async () => {
+    const strict = studyOf(
       ['down-after-milliseconds=1s,5s'],
       { faults, require: ['downtime within 1s'] },
       100,
     );
-    const { sentences, recommended } = await answerTo(impatient, inOrder);
+    const { sentences, recommended } = await finalAnswer(strict, inOrder);
     expect(recommended).toBeNull();
     expect(sentences).toHaveLength(2);
     expect(sentences[0]).toBe('No variant meets what is required.');

@@ -9,39 +9,41 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { studyOf } from './asking.ts';
 import { inOrder } from './players.ts';
 
-describe('1 master, 2 replicas, 3 Sentinels, a study in parts', () => {
+describe('1 master, 2 replicas, 3 Sentinels, a sharded study', () => {
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
   const study = studyOf(['down-after-milliseconds=1s,5s'], { faults }, 60);
   const jobs = jobsOf(study);
-  const parts = [1, 2, 3].map((part) => jobsOfPart(jobs, { part, of: 3 }));
+  const shards = [1, 2, 3].map((part) => jobsOfPart(jobs, { part, of: 3 }));
 
-  test('each job is in one part, and all variants meet the same runs of each fault', () => {
+  test('each job is in exactly one shard, and all variants get the same runs of each fault', () => {
     expect(
-      parts
+      shards
         .flat()
         .map(({ key }) => key)
         .sort(),
     ).toEqual(jobs.map(({ key }) => key).sort());
-    const sizes = parts.map(({ length }) => length);
+    const sizes = shards.map(({ length }) => length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
-    const [one, other] = [...new Set(jobs.map(({ cluster }) => cluster))].map((own) =>
-      jobs.filter(({ cluster }) => cluster === own).map(({ fault, first, count }) => [fault, first, count]),
+    const [one, other] = [...new Set(jobs.map(({ cluster }) => cluster))].map((variantCluster) =>
+      jobs
+        .filter(({ cluster }) => cluster === variantCluster)
+        .map(({ fault, first, count }) => [fault, first, count]),
     );
     expect(one).toEqual(other);
   });
 
-  test('the files of the parts have all of it, and what one lacks is known', async () => {
-    const files = parts.map((_, place) => join(temporaryFolder(), `part-${place + 1}.jsonl`));
-    for (const [place, part] of parts.entries()) {
-      const player = remembering(inOrder, files[place]!);
-      const runs = await playPart(part, player, new AbortController().signal, () => {});
+  test('the shard files cover all jobs, and the jobs of a missing file are detected', async () => {
+    const files = shards.map((_, index) => join(temporaryFolder(), `part-${index + 1}.jsonl`));
+    for (const [index, part] of shards.entries()) {
+      const executor = remembering(inOrder, files[index]!);
+      const runs = await playPart(part, executor, new AbortController().signal, () => {});
       expect(runs).toBe(runsOfJobs(part));
     }
     expect(missingIn(readResults(files), jobs)).toEqual([]);
-    expect(missingIn(readResults(files.slice(1)), jobs)).toEqual(parts[0]);
+    expect(missingIn(readResults(files.slice(1)), jobs)).toEqual(shards[0]);
   });
 
-  test('a file of something else is told with its line', () => {
+  test('a file that holds no study results is rejected with the line number', () => {
     const file = join(temporaryFolder(), 'other.jsonl');
     writeFileSync(file, '{"key":"00ff","outcomes":[]}\n{"schema":"sentinelsim/run/1"}\n');
     expect(() => readResults([file])).toThrow(InputError);

@@ -7,9 +7,9 @@ import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { EXAMPLE } from './asking.ts';
 
-function complaintOf(act: () => unknown): string {
+function inputErrorOf(action: () => unknown): string {
   try {
-    act();
+    action();
   } catch (error) {
     if (error instanceof InputError) return error.message;
     throw error;
@@ -17,7 +17,7 @@ function complaintOf(act: () => unknown): string {
   return '';
 }
 
-function studyFile(text: string): string {
+function writeStudyFile(text: string): string {
   const folder = join(temporaryFolder(), 'studies');
   mkdirSync(folder);
   const file = join(folder, 'study.yaml');
@@ -25,8 +25,8 @@ function studyFile(text: string): string {
   return file;
 }
 
-describe('what is tried', () => {
-  test('several things make a grid, in which the deployment as it is has its place', () => {
+describe('study variants', () => {
+  test('several varied settings form a grid, with the current configuration marked', () => {
     const { variants } = studyOf(EXAMPLE, {
       vary: { 'down-after-milliseconds': ['1s', 5000], sentinels: [3, 5] },
     });
@@ -43,7 +43,7 @@ describe('what is tried', () => {
     expect([...variants[3]!.scenario.deployment.boxes.values()][4]).toEqual(['redis-sentinel-5']);
   });
 
-  test('options of the client library can be varied, too', () => {
+  test('client library options can be varied', () => {
     const { variants } = studyOf(EXAMPLE, {
       client: 'ioredis',
       vary: { failoverDetector: ['true', 'false'] },
@@ -54,13 +54,13 @@ describe('what is tried', () => {
     });
   });
 
-  test('a deployment about which nothing is said has values worth trying', () => {
+  test('values are suggested if nothing is varied', () => {
     const { variants, assumptions } = studyOf(EXAMPLE);
     expect(variants.length).toBeGreaterThan(2);
     expect(assumptions[0]).toContain('down-after-milliseconds');
   });
 
-  test('a scenario can have a deployment with changes', () => {
+  test('a deployment can be loaded with changed settings', () => {
     const change = [{ name: 'down-after-milliseconds', value: '700' }];
     const { sentinels } = prepare(EXAMPLE, { change }).scenario.deployment;
     expect(sentinels.map(({ config }) => config.masters[0]!.downAfterMs)).toEqual([700, 700, 700]);
@@ -71,15 +71,15 @@ describe('what is tried', () => {
     [{ quorum: [0] }, "'Quorum must be 1 or greater.'"],
     [{ 'min-replicas-to-write': ['x'] }, 'an integer without a unit'],
     [{ replicas: [0] }, 'nobody can write, even before anything happens'],
-  ])('%j is refused, with a way out', (vary, complaint) => {
-    expect(complaintOf(() => studyOf(EXAMPLE, { vary }))).toContain(complaint);
+  ])('%j is rejected with a helpful message', (vary, message) => {
+    expect(inputErrorOf(() => studyOf(EXAMPLE, { vary }))).toContain(message);
   });
 });
 
 describe('a study file', () => {
-  test('has variants of its own, other rates and faults of its own', () => {
+  test('can define named variants, override rates and add custom faults', () => {
     const { variants, faults, question } = studyOf(
-      studyFile(`question: Which one?
+      writeStudyFile(`question: Which one?
 deployment: EXAMPLE
 variants: { now: {}, fast: { down-after-milliseconds: 1000 } }
 faults:
@@ -99,9 +99,9 @@ faults:
     expect(faults.at(-1)).toMatchObject({ name: 'backup', per: 'master', length: { medianMs: 400 } });
   });
 
-  test('other files are never what the deployment has now', () => {
+  test('never marks a variant with its own deployment as current', () => {
     const { variants } = studyOf(
-      studyFile('deployment: EXAMPLE\nvariants: { before: {}, after: { deployment: EXAMPLE } }\n'),
+      writeStudyFile('deployment: EXAMPLE\nvariants: { before: {}, after: { deployment: EXAMPLE } }\n'),
     );
     expect(variants.map(({ name, isCurrent }) => [name, isCurrent])).toEqual([
       ['before', true],
@@ -109,19 +109,19 @@ faults:
     ]);
   });
 
-  test('has drills: a scenario file that is told wrong on a variant, where it is wrong', () => {
-    const file = studyFile(`deployment: EXAMPLE
+  test('can define drills, and reports an invalid drill with its variant and position', () => {
+    const file = writeStudyFile(`deployment: EXAMPLE
 variants: { five: { sentinels: 5 }, now: {} }
 faults: { drill: { scenario: ./drill.yaml, perYear: 12 } }
 `);
-    const drill = (target: string) =>
+    const writeDrill = (target: string) =>
       writeFileSync(join(dirname(file), 'drill.yaml'), `timeline:\n  - { at: 1s, kill: "${target}" }\n`);
-    expect(complaintOf(() => studyOf(file))).toMatch(/study\.yaml:3:30: error: cannot read the scenario/);
-    drill('redis-sentinel-5');
-    expect(complaintOf(() => studyOf(file))).toMatch(
+    expect(inputErrorOf(() => studyOf(file))).toMatch(/study\.yaml:3:30: error: cannot read the scenario/);
+    writeDrill('redis-sentinel-5');
+    expect(inputErrorOf(() => studyOf(file))).toMatch(
       /drill\.yaml:2:21: error: now: there is no redis-sentinel-5/,
     );
-    drill('@master');
+    writeDrill('@master');
     expect(studyOf(file).faults.at(-1)).toMatchObject({ name: 'drill', perYear: 12, basis: 'yours' });
   });
 
@@ -129,13 +129,15 @@ faults: { drill: { scenario: ./drill.yaml, perYear: 12 } }
     ['{ scenario: ./drill.yaml }', /3:18: error: perYear is missing/],
     ['{ does: pause, perYear: 3 }', /3:18: error: length is missing/],
     ['{ scenario: ./drill.yaml, perYear: 3, lenght: 3s }', /3:56: error: unknown key lenght/],
-  ])('a fault %s is told what it lacks', (fault, complaint) => {
-    const file = studyFile(`deployment: EXAMPLE\nvary: { quorum: [1, 2] }\nfaults: { drill: ${fault} }\n`);
-    expect(complaintOf(() => studyOf(file))).toMatch(complaint);
+  ])('reports the missing or unknown key of the fault %s', (fault, message) => {
+    const file = writeStudyFile(
+      `deployment: EXAMPLE\nvary: { quorum: [1, 2] }\nfaults: { drill: ${fault} }\n`,
+    );
+    expect(inputErrorOf(() => studyOf(file))).toMatch(message);
   });
 
-  test('says where something is wrong in it', () => {
-    const file = studyFile('deployment: EXAMPLE\nvary: { quorum: [1, 2] }\nfaults: { stal: 3 }\n');
-    expect(complaintOf(() => studyOf(file))).toMatch(/study\.yaml:3:11: error: there is no fault stal/);
+  test('reports an unknown fault with its position', () => {
+    const file = writeStudyFile('deployment: EXAMPLE\nvary: { quorum: [1, 2] }\nfaults: { stal: 3 }\n');
+    expect(inputErrorOf(() => studyOf(file))).toMatch(/study\.yaml:3:11: error: there is no fault stal/);
   });
 });

@@ -1,4 +1,4 @@
-/** Players for studies that need no other processes. */
+/** A job executor for tests that runs jobs in order, in this process. */
 import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
 import { runJob } from '../../../src/analysis/study/work.ts';
 

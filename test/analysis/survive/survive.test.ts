@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { playing as performer } from '../../../src/analysis/survive/playing.ts';
+import { playing as createSurviveTaskHandler } from '../../../src/analysis/survive/playing.ts';
 import { type Survival, survive } from '../../../src/analysis/survive/survive.ts';
 import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -14,18 +14,18 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const NO_WORKER = new URL('./no-such-worker.js', import.meta.url);
 
 async function survivalOf(path: string, stop = new AbortController().signal): Promise<Survival> {
-  const workers = new Workers(performer(), { name: 'survive', data: null }, NO_WORKER);
+  const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, NO_WORKER);
   const [first] = await survive(prepare(path), { seed: 1, runs: 1, workers, stop, progress: () => {} });
   return first!;
 }
 
 describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
-  // Played once, in the time of the first test.
-  let playing: Promise<Survival> | undefined;
-  const played = () => (playing ??= survivalOf('examples/redis-ha'));
+  // Simulated once, during the first test.
+  let cached: Promise<Survival> | undefined;
+  const exampleSurvival = () => (cached ??= survivalOf('examples/redis-ha'));
 
-  test('survive every loss of one, and not of two machines', async () => {
-    const survival = await played();
+  test('survives every single failure, but not the failure of two machines', async () => {
+    const survival = await exampleSurvival();
     expect(survival.one.survived).toBe(survival.one.all);
     expect(survival.two.survived).toBeLessThan(survival.two.all);
     const machines = survival.lines.find(({ what }) =>
@@ -35,30 +35,30 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
     expect(machines!.why).toBe('one of 3 Sentinels can still agree on a new master, and it takes two');
   });
 
-  test('every loss is in one line, and what is not survived comes first', async () => {
-    const { lines, one, two } = await played();
+  test('every failure is in exactly one row, and fatal rows come first', async () => {
+    const { lines, one, two } = await exampleSurvival();
     expect(lines.flatMap(({ losses }) => losses)).toHaveLength(one.all + two.all);
     const marks = lines.map(({ isSurvived }) => isSurvived);
     expect(marks).toEqual([...marks].sort((a, b) => Number(a) - Number(b)));
   });
 
-  test('survive more once no Sentinel shares the machine of the master', async () => {
-    const { change, two } = await played();
+  test('suggests moving the Sentinel off the master’s machine', async () => {
+    const { change, two } = await exampleSurvival();
     expect(change!.text).toBe('Move redis-sentinel-1 to a machine of its own');
     expect(change!.two.all - change!.two.survived).toBeLessThan(two.all - two.survived);
   });
 
-  test('are drawn as a map: every node, and which two machines cannot be lost together', async () => {
-    const page = survivePage([await played()]);
-    const [, drawn = ''] = /<svg class="wide"(.*?)<\/svg>/s.exec(page) ?? [];
+  test('the map shows every node, and marks the machine pairs whose failure is fatal', async () => {
+    const page = survivePage([await exampleSurvival()]);
+    const [, svg = ''] = /<svg class="wide"(.*?)<\/svg>/s.exec(page) ?? [];
     for (const name of ['redis-master', 'redis-replica-2', 'redis-sentinel-3'])
-      expect(drawn).toContain(`>${name}</text>`);
-    expect(drawn.match(/>✗</g)).toHaveLength(3);
+      expect(svg).toContain(`>${name}</text>`);
+    expect(svg.match(/>✗</g)).toHaveLength(3);
     expect(page).not.toContain('<script');
   });
 
-  test('are told at 100 columns, and as JSON', async () => {
-    const survival = await played();
+  test('the text report fits 100 columns, and the JSON report names its schema', async () => {
+    const survival = await exampleSurvival();
     const text = surviveText([survival], createPaint(false));
     expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
     expect(text).toContain('It survives every loss of one and');
@@ -66,7 +66,7 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
   });
 });
 
-test('1 master, 1 replica, 1 Sentinel with quorum 2: nobody replaces the master, and the line to mend is named', async () => {
+test('1 master, 1 replica, 1 Sentinel with quorum 2: no failover happens, and the config line to fix is named', async () => {
   const survival = await survivalOf('test/deployments/one-sentinel');
   const [first] = survival.lines;
   expect(first!.isSurvived).toBe(false);
@@ -75,7 +75,7 @@ test('1 master, 1 replica, 1 Sentinel with quorum 2: nobody replaces the master,
   expect(survival.change!.text).toBe('Set quorum 1');
 });
 
-test('1 master without masterauth, 1 replica, 3 Sentinels: it is replaced and cannot follow, which one line mends', async () => {
+test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot rejoin, and setting masterauth is suggested', async () => {
   const sentinel = [
     'sentinel resolve-hostnames yes',
     'sentinel monitor mymaster r1 6379 2',
@@ -91,7 +91,7 @@ test('1 master without masterauth, 1 replica, 3 Sentinels: it is replaced and ca
   writeFileSync(file, JSON.stringify({ name: 'locked', topology, duration: '10s' }));
   const { lines, change } = await survivalOf(file);
   const master = lines.find(({ what }) => what.includes('the master'))!;
-  // What is lost beside it adds nothing to its figures.
+  // Double failures that include the master do not count towards the row's figures.
   expect(master.fate.runs).toBeLessThan(master.losses.length);
   expect(master.fate).toMatchObject({ replaced: master.fate.runs, stuck: master.fate.runs });
   expect(change!.text).toBe('Set the same masterauth on all servers');

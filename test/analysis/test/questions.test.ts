@@ -1,7 +1,7 @@
-/** What `sentinelsim test` answers about deployments of every shape, weak ones above all. */
+/** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { search } from '../../../src/analysis/test/search.ts';
+import { type Extent, search } from '../../../src/analysis/test/search.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
@@ -13,14 +13,14 @@ import { type Shape, writeDeployment } from '../../support/deployments.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
-let made = 0;
+let deploymentCount = 0;
 
-/** Every single fault once, for a long time. */
-async function answersFor(shape: Shape) {
-  const path = writeDeployment(join(folder, `d${++made}`), shape);
+/** Runs every single fault once, with the long duration. */
+async function runChecks(shape: Shape) {
+  const path = writeDeployment(join(folder, `d${++deploymentCount}`), shape);
   const plan = planOf(readArguments(['test', path]) as TestRequest, prepare(path));
   const nodes = shape.sentinels + (shape.masters ?? 1) * (1 + shape.replicas);
-  const extent = {
+  const options: Extent = {
     runs: 5 * nodes + (shape.masters ?? 1),
     timeMs: null,
     processes: 1,
@@ -28,51 +28,55 @@ async function answersFor(shape: Shape) {
     judgeLaws,
     progress: () => {},
   };
-  const found = await search(plan, extent, new AbortController().signal);
-  const of = (name: string) => found.findings.find(({ law }) => law.name === name)!;
-  return { of, text: answersText(found, [], plan, createPaint(false)) };
+  const summary = await search(plan, options, new AbortController().signal);
+  const findingOf = (name: string) => summary.findings.find(({ law }) => law.name === name)!;
+  return { findingOf, text: answersText(summary, [], plan, createPaint(false)) };
 }
 
 const verdictsOf = async (shape: Shape) => {
-  const { of } = await answersFor(shape);
-  return ['takes-over', 'writes-go-on', 'comes-back'].map((name) => of(name).verdict);
+  const { findingOf } = await runChecks(shape);
+  return ['takes-over', 'writes-go-on', 'comes-back'].map((name) => findingOf(name).verdict);
 };
 
-describe('what single faults do', () => {
-  it('1 master, 2 replicas, 3 sentinels: it survives; the master that is cut off loses writes', async () => {
-    const { of, text } = await answersFor({ replicas: 2, sentinels: 3 });
+describe('built-in checks under single faults', () => {
+  it('1 master, 2 replicas, 3 sentinels: survives all faults, and an isolated master loses writes', async () => {
+    const { findingOf, text } = await runChecks({ replicas: 2, sentinels: 3 });
     expect(text).toMatch(
       /^d1 {3}It survives every fault that was tried: writes wait for \d+\.?\d* s at most, up to \d+/,
     );
-    expect(of('takes-over').worst!.value).toBeGreaterThan(5000);
-    expect(of('lost-writes').counterexample!.prepared.scenario.timeline).toMatchObject([
+    expect(findingOf('takes-over').worst!.value).toBeGreaterThan(5000);
+    expect(findingOf('lost-writes').counterexample!.prepared.scenario.timeline).toMatchObject([
       { verb: { do: 'isolate', target: ['a1'] } },
     ]);
     for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(100);
   });
 
-  it('1 master, 1 replica, 1 sentinel with quorum 2: that nobody ever takes over stands first', async () => {
-    const { text } = await answersFor({ replicas: 1, sentinels: 1 });
+  it('1 master, 1 replica, 1 sentinel with quorum 2: the missing failover is reported first', async () => {
+    const { text } = await runChecks({ replicas: 1, sentinels: 1 });
     expect(text).toMatch(/^d2 {3}Nobody takes over when a1 crashes: no write is taken for /);
     expect(text).toMatch(/✗ another takes over/);
   });
 
-  it('1 master without replicas, 3 sentinels: nobody takes over', async () => {
+  it('1 master without replicas, 3 sentinels: no failover happens', async () => {
     expect(await verdictsOf({ replicas: 0, sentinels: 3 })).toEqual(['falsified', 'falsified', 'held']);
   });
 
-  it('1 master, 1 replica, min-replicas-to-write 1: another takes over, and takes no writes either', async () => {
-    const { of, text } = await answersFor({ replicas: 1, sentinels: 3, lines: ['min-replicas-to-write 1'] });
-    expect(of('takes-over').verdict).toBe('held');
-    expect(of('writes-go-on').verdict).toBe('falsified');
+  it('1 master, 1 replica, min-replicas-to-write 1: the failover succeeds, but the new master refuses writes', async () => {
+    const { findingOf, text } = await runChecks({
+      replicas: 1,
+      sentinels: 3,
+      lines: ['min-replicas-to-write 1'],
+    });
+    expect(findingOf('takes-over').verdict).toBe('held');
+    expect(findingOf('writes-go-on').verdict).toBe('falsified');
     expect(text).toContain('Writes stop when a1 crashes: too few replicas are left (NOREPLICAS)');
   });
 
-  it('2 masters with 1 replica each, 3 sentinels: a fault of the second master counts as one of the first', async () => {
-    const { of } = await answersFor({ masters: 2, replicas: 1, sentinels: 3 });
-    const hit = (name: string) => of(name).tally.witnesses;
-    expect(hit('takes-over')).toBeGreaterThanOrEqual(10);
-    expect(of('takes-over').verdict).toBe('held');
-    expect(of('lost-writes').worst!.value).toBeGreaterThan(100);
+  it('2 masters with 1 replica each, 3 sentinels: faults of both masters are checked', async () => {
+    const { findingOf } = await runChecks({ masters: 2, replicas: 1, sentinels: 3 });
+    const witnessCount = (name: string) => findingOf(name).tally.witnesses;
+    expect(witnessCount('takes-over')).toBeGreaterThanOrEqual(10);
+    expect(findingOf('takes-over').verdict).toBe('held');
+    expect(findingOf('lost-writes').worst!.value).toBeGreaterThan(100);
   });
 });

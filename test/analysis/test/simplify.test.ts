@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { simplify } from '../../../src/analysis/test/simplify.ts';
 import type { Action, TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 
-const S = 1_000_000;
+const SECOND_US = 1_000_000;
 
 function entry(atUs: number, verb: Action): TimelineEntry {
   return { atUs, verb };
@@ -10,31 +10,35 @@ function entry(atUs: number, verb: Action): TimelineEntry {
 
 const kill = (atUs: number, name: string) => entry(atUs, { do: 'kill', target: [name] });
 
-it('what is not needed goes, and times that need not be odd become whole seconds', () => {
+it('removes unneeded entries, and rounds times to whole seconds', () => {
   const timeline = [
-    kill(1.2 * S, 'a'),
-    kill(2.7 * S, 'b'),
-    entry(3 * S, { do: 'pause', target: ['c'], forUs: 4.4 * S }),
+    kill(1.2 * SECOND_US, 'a'),
+    kill(2.7 * SECOND_US, 'b'),
+    entry(3 * SECOND_US, { do: 'pause', target: ['c'], forUs: 4.4 * SECOND_US }),
   ];
-  const plain = simplify(timeline, (candidate) => candidate.some(({ verb }) => verb.do === 'pause'), 100);
-  expect(plain).toEqual([entry(3 * S, { do: 'pause', target: ['c'], forUs: 4 * S })]);
+  const simplified = simplify(
+    timeline,
+    (candidate) => candidate.some(({ verb }) => verb.do === 'pause'),
+    100,
+  );
+  expect(simplified).toEqual([entry(3 * SECOND_US, { do: 'pause', target: ['c'], forUs: 4 * SECOND_US })]);
 });
 
-it('a time that must be as it is stays, and entries stay in the order of time', () => {
-  const timeline = [kill(1.2 * S, 'a'), kill(1.7 * S, 'b')];
-  const breaks = (candidate: readonly TimelineEntry[]) =>
-    candidate.length === 2 && candidate[0]!.atUs === 1.2 * S;
-  expect(simplify(timeline, breaks, 100)).toEqual([kill(1.2 * S, 'a'), kill(2 * S, 'b')]);
+it('keeps a time that the failure depends on, and keeps entries in time order', () => {
+  const timeline = [kill(1.2 * SECOND_US, 'a'), kill(1.7 * SECOND_US, 'b')];
+  const stillFails = (candidate: readonly TimelineEntry[]) =>
+    candidate.length === 2 && candidate[0]!.atUs === 1.2 * SECOND_US;
+  expect(simplify(timeline, stillFails, 100)).toEqual([kill(1.2 * SECOND_US, 'a'), kill(2 * SECOND_US, 'b')]);
 });
 
-it('no more than the given number of timelines are tried', () => {
+it('tries at most the given number of timelines', () => {
   let tries = 0;
-  simplify([kill(0.5 * S, 'a'), kill(1.5 * S, 'b')], () => ++tries < 0, 3);
+  simplify([kill(0.5 * SECOND_US, 'a'), kill(1.5 * SECOND_US, 'b')], () => ++tries < 0, 3);
   expect(tries).toBe(3);
 });
 
-it('a restart is rounded up, so that its crash keeps a length', () => {
-  const timeline = [kill(0, 'a'), entry(0.05 * S, { do: 'start', target: ['a'] })];
-  const breaks = (candidate: readonly TimelineEntry[]) => candidate.length === 2;
-  expect(simplify(timeline, breaks, 100).map(({ atUs }) => atUs)).toEqual([0, S]);
+it('rounds a restart up, so that the crash keeps a non-zero duration', () => {
+  const timeline = [kill(0, 'a'), entry(0.05 * SECOND_US, { do: 'start', target: ['a'] })];
+  const stillFails = (candidate: readonly TimelineEntry[]) => candidate.length === 2;
+  expect(simplify(timeline, stillFails, 100).map(({ atUs }) => atUs)).toEqual([0, SECOND_US]);
 });

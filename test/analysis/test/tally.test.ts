@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type RunOutcome, Tallies } from '../../../src/analysis/test/tally.ts';
 
-function outcome(index: number, value: number, more: Partial<RunOutcome> = {}): RunOutcome {
+function outcome(index: number, value: number, overrides: Partial<RunOutcome> = {}): RunOutcome {
   const verdict = { violation: null, witnessed: true, value };
-  return { index, faults: 1, simulatedMs: 60_000, verdicts: [verdict], ...more };
+  return { index, faults: 1, simulatedMs: 60_000, verdicts: [verdict], ...overrides };
 }
 
 function talliesOf(outcomes: readonly RunOutcome[]): Tallies {
@@ -13,7 +13,7 @@ function talliesOf(outcomes: readonly RunOutcome[]): Tallies {
   return tallies;
 }
 
-it('the percentile of nearest rank is a value that some run has', () => {
+it('the nearest-rank percentile is the value of an actual run', () => {
   const tallies = talliesOf([5, 1, 4, 2, 3].map((value, index) => outcome(index, value)));
   expect(tallies.percentile(0, 50)).toEqual({ value: 3, index: 4, of: 5 });
   expect(tallies.percentile(0, 99)).toEqual({ value: 5, index: 0, of: 5 });
@@ -21,7 +21,7 @@ it('the percentile of nearest rank is a value that some run has', () => {
   expect(new Tallies(1).percentile(0, 99)).toBeNull();
 });
 
-it('of the runs beyond a limit the one with the fewest faults is taken, then the first', () => {
+it('among runs over a limit, picks the one with the fewest faults, then the lowest index', () => {
   const tallies = talliesOf([
     outcome(0, 9, { faults: 3 }),
     outcome(1, 9, { faults: 2 }),
@@ -54,7 +54,7 @@ const arbitraryOutcomes = fc
     }),
   );
 
-it('the sums do not depend on the order in which runs come in', () => {
+it('the totals do not depend on the order of the runs', () => {
   const sums = (outcomes: readonly RunOutcome[]) => {
     const tallies = talliesOf(outcomes);
     const percentiles = [1, 50, 99, 100].map((percent) => tallies.percentile(0, percent));

@@ -1,4 +1,6 @@
-/** What is drawn, and that all of it can be written down and played. */
+/**
+ * Tests the range of generated runs, and that their timelines survive a round trip through a scenario file.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
@@ -11,28 +13,28 @@ import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
-const spread = (values: readonly number[]) => [Math.min(...values), Math.max(...values)];
+const minAndMax = (values: readonly number[]) => [Math.min(...values), Math.max(...values)];
 
-test('1 to 3 masters with 0 to 6 replicas and 1 to 9 sentinels on 1 to 3 boxes are drawn', () => {
+test('generates 1 to 3 masters with 0 to 6 replicas, 1 to 9 sentinels and up to 3 host groups', () => {
   const deployments = fc
     .sample(clusterOf(), { numRuns: 600, seed: 1 })
     .map(({ prepared }) => prepared.scenario.deployment);
   const masters = deployments.map(
     ({ redis }) => redis.filter(({ config }) => config.replicaof === null).length,
   );
-  expect(spread(masters)).toEqual([1, 3]);
-  expect(spread(deployments.map(({ redis }, index) => redis.length / masters[index]!))).toEqual([1, 7]);
-  expect(spread(deployments.map(({ sentinels }) => sentinels.length))).toEqual([1, 9]);
-  expect(spread(deployments.map(({ boxes }) => boxes.size))).toEqual([0, 3]);
+  expect(minAndMax(masters)).toEqual([1, 3]);
+  expect(minAndMax(deployments.map(({ redis }, index) => redis.length / masters[index]!))).toEqual([1, 7]);
+  expect(minAndMax(deployments.map(({ sentinels }) => sentinels.length))).toEqual([1, 9]);
+  expect(minAndMax(deployments.map(({ boxes }) => boxes.size))).toEqual([0, 3]);
 });
 
-test('every verb of a timeline is drawn, on nodes, boxes and roles', () => {
+test('generates every timeline action, targeting nodes, host groups and roles', () => {
   const timelines = fc
     .sample(clusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
-  // What redis-cli would send is drawn as commands.
-  const verbs = Object.keys(actionSchemas()).filter((name) => name !== 'redis-cli');
-  expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(verbs));
+  // `redis-cli` actions are generated as `command` actions instead.
+  const actionNames = Object.keys(actionSchemas()).filter((name) => name !== 'redis-cli');
+  expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>
       'target' in verb ? verb.target : ('groups' in verb && verb.groups?.flat()) || [],
@@ -44,7 +46,7 @@ test('every verb of a timeline is drawn, on nodes, boxes and roles', () => {
 });
 
 test.each(FAULT_KINDS)(
-  '1 master, 2 replicas, 3 sentinels: faults of the kind %s are read back as they are written',
+  '1 master, 2 replicas, 3 sentinels: faults of kind %s round-trip through YAML',
   (kind) => {
     fc.assert(
       fc.property(faultsAround(deployment, { kinds: [kind] }), (timeline) => {
@@ -61,7 +63,7 @@ test.each(FAULT_KINDS)(
   },
 );
 
-test('the same plan draws the same run, and phases end with a quiet time', () => {
+test('the same seed generates the same runs, and phased runs end with a quiet period', () => {
   const [one, two] = [1, 1].map((seed) =>
     fc.sample(runOf(deployment), { numRuns: 5, seed }).map((run) => ({ ...run.prepared, seed: run.seed })),
   );

@@ -1,4 +1,4 @@
-/** What a user of fast-check sees when a property of a run fails. */
+/** Tests the output that a fast-check user sees when a property fails. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterOf, propertiesOf, runOf } from '../../../properties/index.ts';
@@ -12,12 +12,12 @@ const SOURCES = [
   ['a cluster that was drawn', clusterOf({ masters: { min: 1, max: 2 } })],
 ] as const;
 
-test.each(SOURCES)('%s: a run that fails is printed as a scenario that plays it', (_topology, runs) => {
-  const shown = fc.check(
+test.each(SOURCES)('%s: a failing run is printed as a scenario that replays it', (_topology, runs) => {
+  const details = fc.check(
     fc.property(runs, ({ prepared }) => prepared.scenario.timeline.length < 2),
     { seed: 3, numRuns: 100 },
   );
-  const [run] = shown.counterexample!;
+  const [run] = details.counterexample!;
   const text = fc.stringify(run);
   expect(text).toContain(`sentinelsim run counterexample.yaml --seed ${run.seed}`);
   const scenario = parseScenario(text, 'counterexample.yaml');
@@ -26,12 +26,12 @@ test.each(SOURCES)('%s: a run that fails is printed as a scenario that plays it'
   expect(events).toEqual(simulate(run.prepared, run.seed).document.events);
 });
 
-test('a deployment that was handed over without its files: the print says whose path is missing', () => {
+test('a deployment passed without its files is printed with a note to add the path', () => {
   const { deployment } = prepare('examples/redis-ha').scenario;
   const [run] = fc.sample(runOf(deployment), { numRuns: 1, seed: 1 });
   expect(fc.stringify(run)).toContain('with the path of the deployment');
 });
 
-test('a path that leads nowhere is bad input, before any run', () => {
+test('a missing path throws an InputError before any run', () => {
   expect(() => propertiesOf('examples/no-such-folder')).toThrow(InputError);
 });

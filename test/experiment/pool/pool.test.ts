@@ -15,53 +15,53 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const childrenFile = (pid: number) => `/proc/${pid}/task/${pid}/children`;
 const childrenOf = (pid: number) => readFileSync(childrenFile(pid), 'utf8').split(' ').filter(Boolean);
 
-/** One that has ended may stay in the list of processes, without words. */
+/** A process that has exited may remain as a zombie, with an empty command line. */
 function isRunning(pid: string): boolean {
   const file = `/proc/${pid}/cmdline`;
   return existsSync(file) && readFileSync(file, 'utf8') !== '';
 }
 
-/** Ends when it is true; the test's own limit is the only one. */
-async function until(isTrue: () => boolean): Promise<void> {
+/** Polls until the condition is true. Only the test timeout limits the wait. */
+async function waitUntil(isTrue: () => boolean): Promise<void> {
   while (!isTrue()) await sleep(20);
 }
 
-/** In a process group of its own, as a shell starts it. */
+/** Starts a study in its own process group, as a shell does. */
 function startStudy(): ChildProcess {
-  const words = ['explore', 'examples/redis-ha', '--vary', 'down-after-milliseconds=1s,5s'];
-  const extent = ['--runs', '50000', '--shard', '1/1', '--workers', '2', '--out', temporaryFolder()];
-  return spawn(process.execPath, ['dist/cli.js', ...words, ...extent], {
+  const args = ['explore', 'examples/redis-ha', '--vary', 'down-after-milliseconds=1s,5s'];
+  const options = ['--runs', '50000', '--shard', '1/1', '--workers', '2', '--out', temporaryFolder()];
+  return spawn(process.execPath, ['dist/cli.js', ...args, ...options], {
     detached: true,
     stdio: ['ignore', 'pipe', 'ignore'],
   });
 }
 
 describe.skipIf(!existsSync(childrenFile(process.pid)))('a study in two processes (needs /proc)', () => {
-  test('Ctrl-C: it says what it knows, and no process is left', async () => {
+  test('Ctrl-C prints the partial result and leaves no process behind', async () => {
     const study = startStudy();
-    let said = '';
+    let output = '';
     study.stdout!.on('data', (text) => {
-      said += text;
+      output += text;
     });
-    await until(() => childrenOf(study.pid!).length === 2);
+    await waitUntil(() => childrenOf(study.pid!).length === 2);
     const children = childrenOf(study.pid!);
     await sleep(1000);
     process.kill(-study.pid!, 'SIGINT');
     expect(await once(study, 'close')).toEqual([130, null]);
-    expect(said).toContain('stopped');
-    await until(() => !children.some(isRunning));
+    expect(output).toContain('stopped');
+    await waitUntil(() => !children.some(isRunning));
   });
 
-  test('SIGKILL: no process is left', async () => {
+  test('SIGKILL leaves no process behind', async () => {
     const study = startStudy();
-    await until(() => childrenOf(study.pid!).length === 2);
+    await waitUntil(() => childrenOf(study.pid!).length === 2);
     const children = childrenOf(study.pid!);
     study.kill('SIGKILL');
-    await until(() => !children.some(isRunning));
+    await waitUntil(() => !children.some(isRunning));
   });
 });
 
-test('an error in another process reaches whoever asked, and the next task is carried out', async () => {
+test('an error in a worker process reaches the caller, and the next task still runs', async () => {
   const worker = pathToFileURL(resolve('dist/worker.js'));
   const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, 1);
   const [job] = jobsOf(studyOf(['down-after-milliseconds=5s'], {}, 1));

@@ -14,7 +14,7 @@ it.each([
   ['lost writes at most 3', { kind: 'lostWrites', atMost: 3 }, null],
   ['failovers atLeast 1', { kind: 'failovers', atLeast: 1, atMost: null }, null],
   ['{ event: { name: +tilt, happens: false } }', { kind: 'event', event: '+tilt', happens: false }, null],
-])('reads %s', (text, expectation, percentile) => {
+])('parses %s', (text, expectation, percentile) => {
   const requirement = read(text);
   expect(requirement.expectation).toMatchObject(expectation);
   expect(requirement.percentile).toBe(percentile);
@@ -38,11 +38,11 @@ it.each([
   ['p101 downtime within 5s', 1, /above 0 and at most 100/, ''],
   ['{ failover: { within: 5 } }', 23, /5 has no unit/, ''],
   ['{ event: +tilt', 15, /cannot be read/, ''],
-])('refuses %j at column %i', (text, column, message, hint) => {
-  const refusal = () => read(text);
-  expect(refusal).toThrow(InputError);
+])('rejects %j at column %i', (text, column, message, hint) => {
+  const attempt = () => read(text);
+  expect(attempt).toThrow(InputError);
   try {
-    refusal();
+    attempt();
   } catch (error) {
     const [first] = (error as InputError).diagnostics;
     expect(first!.at).toEqual({ file: `--require "${text}"`, line: 1, column });

@@ -1,4 +1,4 @@
-/** What `sentinelsim test` prints and writes, from findings made by hand around a known counterexample. */
+/** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
 import { describe, expect, it } from 'vitest';
 import type { SavedCounterexample } from '../../../src/analysis/test/counterexamples.ts';
 import type { Finding, Search } from '../../../src/analysis/test/search.ts';
@@ -16,40 +16,40 @@ const PATH = 'test/properties/counterexamples/no-lost-write.yaml';
 const prepared = prepare(PATH);
 const tally: LawTally = { witnesses: 40, violations: 0, first: null, smallest: null, tightest: null };
 
-function law(name: string): Finding['law'] {
+function propertyCheck(name: string): Finding['law'] {
   const property = propertyNamed(name);
   return { name, statement: property.statement, property, requirement: null };
 }
 
-function requirement(text: string): Finding['law'] {
+function requirementCheck(text: string): Finding['law'] {
   const [read] = readRequirements([text], prepared.scenario.deployment, ['pinned']);
   return { name: text, statement: 'required', property: null, requirement: read! };
 }
 
-function held(name: string, more: Partial<Finding> = {}): Finding {
+function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding {
   return {
-    law: law(name),
+    law: propertyCheck(name),
     verdict: 'held',
     tally,
     ranked: null,
     median: null,
     worst: null,
     counterexample: null,
-    ...more,
+    ...overrides,
   };
 }
 
-function broken(what: Finding['law'], violation: string, more: Partial<Finding> = {}): Finding {
+function failedFinding(check: Finding['law'], violation: string, overrides: Partial<Finding> = {}): Finding {
   const first = { index: 3, faults: 2, violation };
   return {
-    law: what,
+    law: check,
     verdict: 'falsified',
     tally: { ...tally, violations: 2, first, smallest: first },
     ranked: null,
     median: null,
     worst: null,
     counterexample: { law: 0, index: 3, seed: SEED + 3, violation, shrinks: 7, prepared },
-    ...more,
+    ...overrides,
   };
 }
 
@@ -65,22 +65,22 @@ function searchOf(findings: readonly Finding[]): Search {
   };
 }
 
-function saved(finding: Finding, again: readonly string[], file: string | null): SavedCounterexample {
-  const explain = ['sentinelsim', 'explain', file ?? PATH, '--seed', '103'];
-  return { finding, found: finding.counterexample!, file, again, explain };
+function saved(finding: Finding, replayArgs: readonly string[], file: string | null): SavedCounterexample {
+  const explainArgs = ['sentinelsim', 'explain', file ?? PATH, '--seed', '103'];
+  return { finding, found: finding.counterexample!, file, again: replayArgs, explain: explainArgs };
 }
 
 const fileOf = (name: string) => `out/counterexample-${name}.yaml`;
-const runAgain = (name: string) => ['sentinelsim', 'run', fileOf(name), '--seed', '103'];
+const replayArgsFor = (name: string) => ['sentinelsim', 'run', fileOf(name), '--seed', '103'];
 
-const lost = broken(law('no-lost-write'), '12 lost');
-const slow = broken(requirement('failover within 2s'), 'observed 3.1 s');
+const lost = failedFinding(propertyCheck('no-lost-write'), '12 lost');
+const slow = failedFinding(requirementCheck('failover within 2s'), 'observed 3.1 s');
 const ranked = { value: 5_250, index: 9, of: 40 };
-const percentile = broken(requirement('p99 downtime within 5s'), 'observed 11.3 s', {
+const percentile = failedFinding(requirementCheck('p99 downtime within 5s'), 'observed 11.3 s', {
   tally,
   ranked,
 });
-const masters = broken(law('one-writable-master'), 'r1 and r2 both take writes');
+const masters = failedFinding(propertyCheck('one-writable-master'), 'r1 and r2 both take writes');
 
 const context = {
   target: 'examples/redis-ha',
@@ -90,18 +90,22 @@ const context = {
   unasked: ['no-lost-write', 'one-writable-master'],
 };
 
-function report(findings: readonly Finding[], files: readonly SavedCounterexample[], asked = context) {
-  return searchText(searchOf(findings), files, asked, createPaint(false));
+function report(
+  findings: readonly Finding[],
+  files: readonly SavedCounterexample[],
+  reportContext = context,
+) {
+  return searchText(searchOf(findings), files, reportContext, createPaint(false));
 }
 
-describe('the report', () => {
-  it('of laws that hold ends with the command that goes on', () => {
+describe('terminal report', () => {
+  it('ends with the command to continue if all properties hold', () => {
     const tightest = { index: 4, boundMs: 8100, observedMs: 5098.2, roomMs: 3001.8 };
     const text = report(
       [
-        held('sdown-within', { tally: { ...tally, tightest } }),
-        held('odown-needs-quorum'),
-        held('retry-delay', { verdict: 'not tested', tally: { ...tally, witnesses: 0 } }),
+        passedFinding('sdown-within', { tally: { ...tally, tightest } }),
+        passedFinding('odown-needs-quorum'),
+        passedFinding('retry-delay', { verdict: 'not tested', tally: { ...tally, witnesses: 0 } }),
       ],
       [],
     );
@@ -111,17 +115,17 @@ describe('the report', () => {
     );
   });
 
-  it('of a lost write tells faults, failover, loss, cause and cure, and ends with the replay', () => {
-    const files = [saved(lost, runAgain('no-lost-write'), fileOf('no-lost-write'))];
+  it('shows the faults, failover, loss, cause and fix of a lost write, and ends with the replay command', () => {
+    const files = [saved(lost, replayArgsFor('no-lost-write'), fileOf('no-lost-write'))];
     expectGolden('test-lost-write', report([lost], files, { ...context, unasked: [] }));
   });
 
-  it('of requirements tells the nearest time, the percentile and its seed', () => {
-    const again = ['sentinelsim', 'test', PATH, '--property', 'one-writable-master', '--faults', 'none'];
+  it('shows the closest time, the percentile and its seed for requirements', () => {
+    const replayArgs = ['sentinelsim', 'test', PATH, '--property', 'one-writable-master', '--faults', 'none'];
     const files = [
-      saved(slow, runAgain('failover-within-2s'), fileOf('failover-within-2s')),
-      saved(percentile, runAgain('p99'), fileOf('p99')),
-      saved(masters, [...again, '--runs', '1', '--seed', '103'], null),
+      saved(slow, replayArgsFor('failover-within-2s'), fileOf('failover-within-2s')),
+      saved(percentile, replayArgsFor('p99'), fileOf('p99')),
+      saved(masters, [...replayArgs, '--runs', '1', '--seed', '103'], null),
     ];
     expectGolden(
       'test-requirements',
@@ -129,46 +133,46 @@ describe('the report', () => {
     );
   });
 
-  it('of an interrupted search says that nothing was shrunk', () => {
-    const raw = { ...lost, counterexample: { ...lost.counterexample!, shrinks: null } };
-    const files = [saved(raw, runAgain('no-lost-write'), fileOf('no-lost-write'))];
-    expect(report([raw], files)).toContain('· seed 103, 1 fault, not shrunk');
+  it('says that nothing was shrunk if the search was interrupted', () => {
+    const unshrunk = { ...lost, counterexample: { ...lost.counterexample!, shrinks: null } };
+    const files = [saved(unshrunk, replayArgsFor('no-lost-write'), fileOf('no-lost-write'))];
+    expect(report([unshrunk], files)).toContain('· seed 103, 1 fault, not shrunk');
   });
 
-  it('of a law that a real Sentinel keeps says that this is no fault of the deployment', () => {
-    const ours = broken(law('one-vote-an-epoch'), 's1 votes twice in epoch 1');
-    const files = [saved(ours, runAgain('one-vote-an-epoch'), fileOf('one-vote-an-epoch'))];
-    expect(report([ours], files)).toContain('an error of sentinelsim');
+  it('reports a violated property that a real Sentinel keeps as a simulator bug', () => {
+    const simulatorBug = failedFinding(propertyCheck('one-vote-an-epoch'), 's1 votes twice in epoch 1');
+    const files = [saved(simulatorBug, replayArgsFor('one-vote-an-epoch'), fileOf('one-vote-an-epoch'))];
+    expect(report([simulatorBug], files)).toContain('an error of sentinelsim');
   });
 
-  it('has no line over 100 columns and no blank at an end', () => {
-    const long = broken(
-      requirement(`{ event: { name: +tilt, message: ${'x'.repeat(50)}, happens: false } }`),
+  it('has no line over 100 columns and no trailing whitespace', () => {
+    const long = failedFinding(
+      requirementCheck(`{ event: { name: +tilt, message: ${'x'.repeat(50)}, happens: false } }`),
       'x',
     );
-    const files = [saved(long, runAgain('long'), fileOf('long'))];
-    for (const line of report([long, held('switch-within')], files).split('\n')) {
+    const files = [saved(long, replayArgsFor('long'), fileOf('long'))];
+    for (const line of report([long, passedFinding('switch-within')], files).split('\n')) {
       expect(line.length).toBeLessThanOrEqual(100);
       expect(line).toBe(line.trimEnd());
     }
   });
 });
 
-const search = searchOf([held('switch-within'), lost, percentile]);
+const search = searchOf([passedFinding('switch-within'), lost, percentile]);
 const files = [
-  saved(lost, runAgain('no-lost-write'), fileOf('no-lost-write')),
-  saved(percentile, runAgain('p99'), fileOf('p99')),
+  saved(lost, replayArgsFor('no-lost-write'), fileOf('no-lost-write')),
+  saved(percentile, replayArgsFor('p99'), fileOf('p99')),
 ];
 
-it('JUnit has a test case a law, with the replay in the failure', () => {
+it('JUnit output has one test case per check, with the replay command in failures', () => {
   expectGolden('test-junit', searchJunit(search, files, 'examples/redis-ha').trimEnd());
 });
 
-it('GitHub gets one error a falsified law, on the file of its counterexample', () => {
+it('GitHub output has one error per failed check, on its counterexample file', () => {
   expectGolden('test-annotations', annotations(search, files).join('\n'));
 });
 
-it('JSON has every law with its numbers and counterexample, and nothing of this machine', () => {
+it('JSON output has every check with its statistics and counterexample, and no machine-dependent values', () => {
   const { laws, ...head } = JSON.parse(searchJson(search, files, 'examples/redis-ha', SEED));
   expect(head).toEqual({ schema: 'sentinelsim/test/1', target: 'examples/redis-ha', seed: SEED, runs: 64 });
   expect(laws[0]).toMatchObject({

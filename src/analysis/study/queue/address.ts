@@ -1,11 +1,14 @@
-/** Where a queue is: `redis://host`, or `sentinel://host1,host2/mymaster` for one that its Sentinels watch. */
+/**
+ * Parses the URL of the job queue: `redis://host`, or `sentinel://host1,host2/mymaster` for a Redis behind
+ * Sentinels.
+ */
 interface Host {
   readonly host: string;
   readonly port: number;
 }
 
-/** Options of ioredis. */
-interface Connection {
+/** Connection options for ioredis. */
+interface RedisOptions {
   readonly host?: string;
   readonly port?: number;
   readonly sentinels?: Host[];
@@ -19,40 +22,41 @@ interface Connection {
 }
 
 export interface QueueAddress {
-  /** Without a password. */
+  /** The URL without credentials, for display. */
   readonly text: string;
-  readonly connection: Connection;
+  readonly connection: RedisOptions;
 }
 
-const ADDRESS = /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/]+))?(?:\/(\d+))?$/;
-const HOST = /^(\[[^\]]+\]|[^:]+)(?::(\d+))?$/;
+const URL_PATTERN =
+  /^(redis|rediss|sentinel):\/\/(?:([^:@/]*):([^@/]+)@)?([^@/]+)(?:\/([^/]+))?(?:\/(\d+))?$/;
+const HOST_PATTERN = /^(\[[^\]]+\]|[^:]+)(?::(\d+))?$/;
 
-function readHosts(text: string, port: number): Host[] | null {
-  const hosts = text.split(',').map((each) => HOST.exec(each));
+function parseHosts(text: string, defaultPort: number): Host[] | null {
+  const hosts = text.split(',').map((each) => HOST_PATTERN.exec(each));
   if (hosts.some((host) => host === null)) return null;
   return hosts.map((host) => ({
     host: host![1]!.replace(/^\[|\]$/g, ''),
-    port: Number(host![2] ?? port),
+    port: Number(host![2] ?? defaultPort),
   }));
 }
 
-/** Null: it is no address. */
+/** Returns null if the text is not a valid queue URL. */
 export function readAddress(text: string): QueueAddress | null {
-  const [, scheme, user = '', password, hostText = '', path, last] = ADDRESS.exec(text) ?? [];
-  const isWatched = scheme === 'sentinel';
-  const hosts = readHosts(hostText, isWatched ? 26379 : 6379);
-  const database = isWatched ? last : path;
+  const [, scheme, user = '', password, hostText = '', path, last] = URL_PATTERN.exec(text) ?? [];
+  const isSentinel = scheme === 'sentinel';
+  const hosts = parseHosts(hostText, isSentinel ? 26379 : 6379);
+  const database = isSentinel ? last : path;
   if (hosts === null || !/^\d*$/.test(database ?? '')) return null;
-  if (isWatched ? path === undefined : hosts.length > 1 || last !== undefined) return null;
+  if (isSentinel ? path === undefined : hosts.length > 1 || last !== undefined) return null;
   return {
     text: text.replace(/\/\/[^/]*@/, '//'),
     connection: {
-      ...(isWatched ? { sentinels: hosts, name: path!, failoverDetector: true } : hosts[0]),
+      ...(isSentinel ? { sentinels: hosts, name: path!, failoverDetector: true } : hosts[0]),
       ...(scheme === 'rediss' ? { tls: {} } : {}),
       ...(user === '' ? {} : { username: decodeURIComponent(user) }),
       ...(password === undefined ? {} : { password: decodeURIComponent(password) }),
       db: Number(database ?? 0),
-      // Whoever asks waits until a failover is over.
+      // Retry without limit, so that commands survive a failover.
       maxRetriesPerRequest: null,
     },
   };

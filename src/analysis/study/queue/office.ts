@@ -1,6 +1,6 @@
 /**
- * What studies and workers share: a queue of BullMQ for each build of the simulator, as another build has other results, and a
- * way to see who else is there.
+ * The queue connection shared by the coordinator of a study and its workers. Each simulator build has its own
+ * BullMQ queue, because results differ between builds. Peers find each other through `CLIENT LIST`.
  */
 import type * as BullMq from 'bullmq';
 import { VERSION } from '../../../util/version.ts';
@@ -8,7 +8,10 @@ import type { Job, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { QueueError } from './queueError.ts';
 
-/** An error of the simulator is a result too: playing the job again would not help. */
+/**
+ * A job's result, or the simulator error that it threw. An error is returned like a result because a retry
+ * would fail again.
+ */
 export type Played = JobResult | { readonly key: string; readonly error: string };
 
 export type JobQueue = BullMq.Queue<Job, Played>;
@@ -18,28 +21,31 @@ export type Role = 'study' | 'worker';
 export interface QueueConnection {
   readonly bullmq: typeof BullMq;
   readonly address: QueueAddress;
-  /** For everything of BullMQ's. */
-  readonly connection: Connection;
-  /** Of the queue. */
+  /** Connection options for all BullMQ objects. */
+  readonly connection: ConnectionOptions;
+  /** The name of the queue. */
   readonly name: string;
-  /** How many there are of the same build. */
+  /** Counts the connected peers that have this role and the same build. */
   count(role: Role): Promise<number>;
-  /** Ends all connections, now or when they next try to reach a Redis that is away. */
+  /** Closes the main connection and stops all others from reconnecting to an unreachable Redis. */
   leave(): void;
 }
 
-type Retry = (times: number) => number | null;
-type Connection = QueueAddress['connection'] & {
-  readonly retryStrategy: Retry;
-  readonly sentinelRetryStrategy: Retry;
+type RetryStrategy = (times: number) => number | null;
+type ConnectionOptions = QueueAddress['connection'] & {
+  readonly retryStrategy: RetryStrategy;
+  readonly sentinelRetryStrategy: RetryStrategy;
 };
 
-/** For a farewell to a Redis that may be away. */
+/**
+ * Waits for `promise` for at most `ms` and ignores its errors. Used on shutdown, when Redis may be
+ * unreachable.
+ */
 export const atMost = (promise: Promise<unknown>, ms: number) =>
   Promise.race([promise.catch(() => {}), new Promise((resolve) => setTimeout(resolve, ms).unref())]);
 
-/** Loaded for this alone: who does not use it need not have it. */
-async function libraries() {
+/** Imports the optional dependencies on demand, so that only users of the queue need to install them. */
+async function importQueueLibraries() {
   try {
     return { bullmq: await import('bullmq'), ioredis: await import('ioredis') };
   } catch {
@@ -51,51 +57,54 @@ async function libraries() {
 
 const buildText = (version: string, build: string) => `sentinelsim ${version} (build ${build})`;
 
-const NAMED = / name=sentinelsim\/(study|worker)\/([^/\s]+)\/(\S+)/g;
+const CLIENT_NAME_PATTERN = / name=sentinelsim\/(study|worker)\/([^/\s]+)\/(\S+)/g;
 
 /**
- * Opens the door as a study or a worker of this build.
- * @param tell of a connection that is lost
- * @throws QueueError where only others wait, of another build: neither could ever help the other.
+ * Connects to this build's job queue as coordinator (`study`) or worker.
+ * @param log reports connection errors
+ * @throws QueueError if all connected peers of the other role have a different build, because they cannot
+ * share jobs.
  */
 export async function enter(
   role: Role,
   address: QueueAddress,
-  wholeBuild: string,
-  tell: (text: string) => void,
+  fullBuild: string,
+  log: (text: string) => void,
   stop: AbortSignal,
 ): Promise<QueueConnection> {
-  const { bullmq, ioredis } = await libraries();
-  const build = wholeBuild.slice(0, 8);
+  const { bullmq, ioredis } = await importQueueLibraries();
+  const build = fullBuild.slice(0, 8);
   let isOpen = true;
-  const retryStrategy: Retry = (times) => (isOpen ? Math.min(100 * times, 1000) : null);
+  const retryStrategy: RetryStrategy = (times) => (isOpen ? Math.min(100 * times, 1000) : null);
   const connection = { ...address.connection, retryStrategy, sentinelRetryStrategy: retryStrategy };
-  const line = new ioredis.Redis({
+  const client = new ioredis.Redis({
     ...connection,
     connectionName: `sentinelsim/${role}/${VERSION}/${build}`,
   });
-  const leave = () => {
+  const close = () => {
     isOpen = false;
-    line.disconnect();
+    client.disconnect();
   };
-  line.on('error', ({ message }) => tell(`${address.text}: ${message}; trying again`));
-  const present = async (other: Role) => {
-    const list = String(await line.call('CLIENT', 'LIST'));
-    return [...list.matchAll(NAMED)]
-      .filter(([, is]) => is === other)
-      .map(([, , version, its]) => buildText(version!, its!));
+  client.on('error', ({ message }) => log(`${address.text}: ${message}; trying again`));
+  const listPeerBuilds = async (peerRole: Role) => {
+    const list = String(await client.call('CLIENT', 'LIST'));
+    return [...list.matchAll(CLIENT_NAME_PATTERN)]
+      .filter(([, clientRole]) => clientRole === peerRole)
+      .map(([, , version, clientBuild]) => buildText(version!, clientBuild!));
   };
-  const own = buildText(VERSION, build);
-  stop.addEventListener('abort', leave);
-  const others = await present(role === 'study' ? 'worker' : 'study').catch(({ message }: Error) => {
-    leave();
-    throw new QueueError(`${address.text}: ${message}`);
-  });
-  stop.removeEventListener('abort', leave);
-  if (others.length > 0 && !others.includes(own)) {
-    leave();
+  const ownBuild = buildText(VERSION, build);
+  stop.addEventListener('abort', close);
+  const peerBuilds = await listPeerBuilds(role === 'study' ? 'worker' : 'study').catch(
+    ({ message }: Error) => {
+      close();
+      throw new QueueError(`${address.text}: ${message}`);
+    },
+  );
+  stop.removeEventListener('abort', close);
+  if (peerBuilds.length > 0 && !peerBuilds.includes(ownBuild)) {
+    close();
     throw new QueueError(
-      `At ${address.text} there is ${[...new Set(others)].join(', ')}; this is ${own}.\n` +
+      `At ${address.text} there is ${[...new Set(peerBuilds)].join(', ')}; this is ${ownBuild}.\n` +
         'Results of different versions do not mix: install the same on all machines.',
     );
   }
@@ -104,7 +113,7 @@ export async function enter(
     address,
     connection,
     name: `sentinelsim-${VERSION}-${build}`,
-    leave,
-    count: async (other) => (await present(other)).filter((each) => each === own).length,
+    leave: close,
+    count: async (peerRole) => (await listPeerBuilds(peerRole)).filter((each) => each === ownBuild).length,
   };
 }

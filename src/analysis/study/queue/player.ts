@@ -1,6 +1,7 @@
 /**
- * Has jobs played by whoever works at a queue. Redis may fail over and forget the last of what it was told, workers may die: a job
- * that is neither answered nor known to the queue is given to it again. Its result is the same whoever plays it, and how often.
+ * A job executor that distributes jobs through a queue. Redis may fail over and lose recent writes, and
+ * workers may die, so a job that has no result and is unknown to the queue is added again. Jobs are
+ * deterministic, so running one twice is harmless.
  */
 import { EventEmitter, on } from 'node:events';
 import type { QueueEvents } from 'bullmq';
@@ -8,67 +9,68 @@ import type { Job, JobExecutor, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { atMost, enter, type JobQueue, type Played, type QueueConnection } from './office.ts';
 
-/** Jobs in the queue at one time: enough for a hundred cores, and some 10 MB of Redis's memory. */
-const AHEAD = 1000;
-/** After so long without a result, the queue is asked whether it still has the jobs. */
-const SILENCE_MS = 5000;
-/** Redis may be away when all is over. */
-const FAREWELL_MS = 2000;
+/** Maximum number of jobs in the queue: enough for a hundred cores, and about 10 MB of Redis memory. */
+const MAX_QUEUED_JOBS = 1000;
+/** After this time without a result, the executor checks that the queue still has the pending jobs. */
+const IDLE_CHECK_MS = 5000;
+/** Time limit for cleanup, because Redis may be unreachable at shutdown. */
+const SHUTDOWN_TIMEOUT_MS = 2000;
 
-/** BullMQ takes no integers, which a hash could be. */
+/** BullMQ rejects integer ids, and a hash could consist of digits only. */
 const idOf = ({ key }: Job) => `job-${key}`;
 
-class QueuePlayer implements JobExecutor {
-  readonly #office: QueueConnection;
+class QueueExecutor implements JobExecutor {
+  readonly #queueConnection: QueueConnection;
   readonly #queue: JobQueue;
   readonly #events: QueueEvents;
-  readonly #tell: (text: string) => void;
+  readonly #log: (text: string) => void;
 
-  constructor(office: QueueConnection, tell: (text: string) => void) {
-    const { bullmq, connection, name } = office;
+  constructor(queueConnection: QueueConnection, log: (text: string) => void) {
+    const { bullmq, connection, name } = queueConnection;
     const defaultJobOptions = { removeOnComplete: true, removeOnFail: true };
-    this.#office = office;
-    this.#tell = tell;
+    this.#queueConnection = queueConnection;
+    this.#log = log;
     this.#queue = new bullmq.Queue(name, {
       connection,
       defaultJobOptions,
-      streams: { events: { maxLen: 2 * AHEAD } },
+      streams: { events: { maxLen: 2 * MAX_QUEUED_JOBS } },
     });
-    // From the first event on, as jobs may be done before anybody listens.
+    // Read from the first event, because jobs may finish before the listener is attached.
     this.#events = new bullmq.QueueEvents(name, { connection, lastEventId: '0' });
-    // Whatever goes wrong here, the office's own line tells of it, and silence mends it.
+    // The main connection already logs errors, and the idle check adds lost jobs again.
     this.#queue.on('error', () => {});
     this.#events.on('error', () => {});
   }
 
   async *play(jobs: readonly Job[], stop: AbortSignal): AsyncGenerator<JobResult> {
-    const handedOut = new Map<string, Job>();
+    const pending = new Map<string, Job>();
     const results = new EventEmitter();
     let next = 0;
-    let heardAt = performance.now();
+    let lastResultAt = performance.now();
     const fill = () => {
-      if (handedOut.size > AHEAD / 2) return;
-      const more = jobs.slice(next, next + AHEAD - handedOut.size);
-      next += more.length;
-      for (const job of more) handedOut.set(idOf(job), job);
-      void this.#add(more);
+      if (pending.size > MAX_QUEUED_JOBS / 2) return;
+      const batch = jobs.slice(next, next + MAX_QUEUED_JOBS - pending.size);
+      next += batch.length;
+      for (const job of batch) pending.set(idOf(job), job);
+      void this.#add(batch);
     };
-    const hear = ({ jobId, returnvalue }: { jobId: string; returnvalue: unknown }) => {
-      if (!handedOut.delete(jobId)) return;
-      heardAt = performance.now();
+    const onCompleted = ({ jobId, returnvalue }: { jobId: string; returnvalue: unknown }) => {
+      if (!pending.delete(jobId)) return;
+      lastResultAt = performance.now();
       fill();
       results.emit('played', returnvalue);
     };
-    const lookAfter = () => {
-      if (performance.now() - heardAt >= SILENCE_MS) void this.#lookAfter([...handedOut.values()]);
+    const checkIfIdle = () => {
+      if (performance.now() - lastResultAt >= IDLE_CHECK_MS)
+        void this.#requeueLostJobs([...pending.values()]);
     };
-    this.#events.on('completed', hear);
-    const timer = setInterval(lookAfter, SILENCE_MS);
+    this.#events.on('completed', onCompleted);
+    const timer = setInterval(checkIfIdle, IDLE_CHECK_MS);
     try {
-      const played = on(results, 'played', { signal: stop });
+      const replies = on(results, 'played', { signal: stop });
       fill();
       for (let count = 0; count < jobs.length; count++) {
-        const { value } = (await played.next()) as { value: [Played] };
+        const { value } = (await replies.next()) as { value: [Played] };
         const [result] = value;
         if ('error' in result) throw new Error(result.error);
         yield result;
@@ -77,46 +79,46 @@ class QueuePlayer implements JobExecutor {
       if (!stop.aborted) throw error;
     } finally {
       clearInterval(timer);
-      this.#events.off('completed', hear);
-      await atMost(Promise.all([...handedOut.keys()].map((id) => this.#queue.remove(id))), FAREWELL_MS);
+      this.#events.off('completed', onCompleted);
+      await atMost(Promise.all([...pending.keys()].map((id) => this.#queue.remove(id))), SHUTDOWN_TIMEOUT_MS);
     }
   }
 
-  /** What the queue has already it does not take twice. What does not reach it is missed later. */
+  /** The queue ignores duplicate job ids. Jobs that fail to arrive are added again by the idle check. */
   async #add(jobs: readonly Job[]): Promise<void> {
     const entries = jobs.map((data) => ({ name: 'runs', data, opts: { jobId: idOf(data) } }));
-    await this.#queue.addBulk(entries).catch(({ message }: Error) => this.#tell(message));
+    await this.#queue.addBulk(entries).catch(({ message }: Error) => this.#log(message));
   }
 
-  async #lookAfter(jobs: readonly Job[]): Promise<void> {
+  async #requeueLostJobs(jobs: readonly Job[]): Promise<void> {
     try {
       const states = await Promise.all(jobs.map((job) => this.#queue.getJobState(idOf(job))));
-      await this.#add(jobs.filter((_, place) => states[place] === 'unknown'));
-      await tellOfNobody(this.#office, this.#tell);
+      await this.#add(jobs.filter((_, index) => states[index] === 'unknown'));
+      await warnIfNoWorkers(this.#queueConnection, this.#log);
     } catch {
-      // The connection went: there is a next time.
+      // The connection was lost. The next idle check tries again.
     }
   }
 
   async close(): Promise<void> {
-    await atMost(Promise.all([this.#events.close(), this.#queue.close()]), FAREWELL_MS);
-    this.#office.leave();
+    await atMost(Promise.all([this.#events.close(), this.#queue.close()]), SHUTDOWN_TIMEOUT_MS);
+    this.#queueConnection.leave();
   }
 }
 
-async function tellOfNobody({ address: { text }, count }: QueueConnection, tell: (text: string) => void) {
+async function warnIfNoWorkers({ address: { text }, count }: QueueConnection, log: (text: string) => void) {
   if ((await count('worker')) === 0)
-    tell(`No worker is at ${text} yet. On each machine that shall help: sentinelsim worker ${text}`);
+    log(`No worker is at ${text} yet. On each machine that shall help: sentinelsim worker ${text}`);
 }
 
-/** `tell` may be called with the same text many times. */
+/** Connects to the queue as coordinator. `log` may be called repeatedly with the same text. */
 export async function onQueue(
   address: QueueAddress,
   build: string,
-  tell: (text: string) => void,
+  log: (text: string) => void,
   stop: AbortSignal,
 ): Promise<JobExecutor> {
-  const office = await enter('study', address, build, tell, stop);
-  await tellOfNobody(office, tell);
-  return new QueuePlayer(office, tell);
+  const queueConnection = await enter('study', address, build, log, stop);
+  await warnIfNoWorkers(queueConnection, log);
+  return new QueueExecutor(queueConnection, log);
 }

@@ -1,4 +1,4 @@
-/** A queue cannot be used as asked; the text says what to do. */
+/** The job queue cannot be used. The message tells the user how to fix the problem. */
 export class QueueError extends Error {
   override readonly name = 'QueueError';
 }

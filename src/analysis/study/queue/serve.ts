@@ -1,34 +1,37 @@
-/** A worker: plays jobs of studies of the same build until it is told to stop. */
+/** A queue worker: runs the jobs of studies with the same build until it is stopped. */
 import { Pool } from '../../../experiment/pool/pool.ts';
 import type { Job, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { atMost, enter, type Played } from './office.ts';
 
-/** Another worker takes over the jobs of one that has not been heard of for so long. */
+/** If a worker does not renew its lock within this time, another worker takes over its jobs. */
 const LOCK_MS = 10_000;
 const STALLED_CHECK_MS = 5000;
-/** Workers may come and go as they like: no job is given up for it. */
-const MOST_DEATHS = 1000;
-/** To finish what it plays; others play the rest. */
-const FAREWELL_MS = 8000;
+/** Set high, so that no job fails just because workers keep leaving. */
+const MAX_STALLED_COUNT = 1000;
+/** Time to finish the running jobs on shutdown. Other workers take over the rest. */
+const SHUTDOWN_TIMEOUT_MS = 8000;
 
 export interface Serving {
-  /** The module of a process. Runs never keep this one from saying that it is alive. */
+  /**
+   * Module of the child processes. Jobs run there, so that they never block this process from renewing its
+   * locks.
+   */
   readonly worker: URL;
   readonly processes: number;
   readonly stop: AbortSignal;
-  /** Called once it is ready. */
+  /** Called when the worker is ready to take jobs. */
   readonly ready: () => void;
   readonly tell: (text: string) => void;
 }
 
-/** @returns the number of runs played. */
-export async function serve(address: QueueAddress, build: string, serving: Serving): Promise<number> {
-  const { worker, processes, stop, ready, tell } = serving;
+/** @returns the number of finished runs. */
+export async function serve(address: QueueAddress, build: string, options: Serving): Promise<number> {
+  const { worker, processes, stop, ready, tell } = options;
   const { bullmq, name, connection, leave } = await enter('worker', address, build, tell, stop);
   const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
   let runs = 0;
-  const play = async (job: Job): Promise<Played> => {
+  const execute = async (job: Job): Promise<Played> => {
     try {
       const result = await pool.run(job);
       runs += job.count;
@@ -37,19 +40,19 @@ export async function serve(address: QueueAddress, build: string, serving: Servi
       return { key: job.key, error: String((error as Error).stack) };
     }
   };
-  const queue = new bullmq.Worker<Job, Played>(name, ({ data }) => play(data), {
+  const queue = new bullmq.Worker<Job, Played>(name, ({ data }) => execute(data), {
     connection,
     concurrency: processes,
     lockDuration: LOCK_MS,
     stalledInterval: STALLED_CHECK_MS,
-    maxStalledCount: MOST_DEATHS,
+    maxStalledCount: MAX_STALLED_COUNT,
     runRetryDelay: 1000,
   });
   queue.on('error', () => {});
   await queue.waitUntilReady();
   ready();
   if (!stop.aborted) await new Promise((resolve) => stop.addEventListener('abort', resolve, { once: true }));
-  await atMost(queue.close(), FAREWELL_MS);
+  await atMost(queue.close(), SHUTDOWN_TIMEOUT_MS);
   pool.close();
   leave();
   return runs;

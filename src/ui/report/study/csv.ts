@@ -1,7 +1,7 @@
-/** The answer of a study as CSV: a line for each variant and figure. Times are milliseconds a year. */
+/** Formats the result of a study as CSV, with one line per variant and figure. Times are in ms per year. */
 import type { Answer } from '../../../analysis/study/answer.ts';
 
-function field(value: string | number | null): string {
+function csvField(value: string | number | null): string {
   const text = value === null ? '' : String(value);
   return /[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
@@ -13,6 +13,6 @@ export function studyCsv({ variants, figures }: Answer): string {
       return [name, isRecommended ? 'yes' : 'no', runs, figure.name, figure.unit, value, low, high];
     }),
   );
-  const head = ['variant', 'recommended', 'runs', 'figure', 'unit', 'a year', 'low', 'high'];
-  return [head, ...rows].map((row) => row.map(field).join(',')).join('\n');
+  const header = ['variant', 'recommended', 'runs', 'figure', 'unit', 'a year', 'low', 'high'];
+  return [header, ...rows].map((row) => row.map(csvField).join(',')).join('\n');
 }

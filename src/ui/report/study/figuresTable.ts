@@ -1,28 +1,28 @@
-/** The figures of a picture, for who does not see it or wants to know exactly. */
+/** A collapsible table with the data of a chart, for screen readers and for exact values. */
 import type { VariantAnswer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { table } from '../../../util/html/table.ts';
 
-interface Line {
+interface DataRow {
   readonly variant: VariantAnswer;
   readonly texts: readonly string[];
 }
 
-/** Broken at commas alone. */
+/** Marks up a variant name so that lines wrap only at its commas. */
 export function wholeName(name: string): Markup {
-  return html`${name.split(', ').map((part, place) => html`${place === 0 ? null : ', '}<span class="word">${part}</span>`)}`;
+  return html`${name.split(', ').map((part, index) => html`${index === 0 ? null : ', '}<span class="word">${part}</span>`)}`;
 }
 
 export function figuresTable(
   caption: string,
   heads: readonly string[],
-  lines: readonly Line[],
+  rows: readonly DataRow[],
   summary = 'The same in figures',
 ): Markup {
   return html`<details><summary>${summary}</summary>${table({
     caption,
     heads: ['', ...heads],
-    rows: lines.map(({ variant, texts }) => ({
+    rows: rows.map(({ variant, texts }) => ({
       head: wholeName(variant.name),
       isPicked: variant.isRecommended,
       cells: texts.map((text) => ({ content: prose(text) })),

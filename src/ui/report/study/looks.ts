@@ -1,4 +1,7 @@
-/** Who stands out in the pictures of a study: the variant to take, and the one that would be taken without it. */
+/**
+ * Chart styles of variants: `good` for the recommended one, `bad` for the main rejected alternative, `name`
+ * for all others.
+ */
 import type { Answer, VariantAnswer } from '../../../analysis/study/answer.ts';
 
 export type Look = 'good' | 'bad' | 'name';
@@ -11,19 +14,22 @@ export const COLOURS: Readonly<Record<Look, string>> = {
 
 export interface Looks {
   of(variant: VariantAnswer): Look;
-  /** Those that stand out first, so that their names find room. */
+  /** The variants with the highlighted ones first, so that their labels are placed first. */
   readonly byRank: readonly VariantAnswer[];
 }
 
-/** What one has now, or else the cheapest that misses a requirement. */
+/**
+ * The main rejected alternative: the current configuration, or else the cheapest variant that misses a
+ * requirement.
+ */
 function rejectedOf({ variants, recommended }: Answer): VariantAnswer | undefined {
   if (recommended === null) return undefined;
   const current = variants.find(({ isCurrent, isRecommended }) => isCurrent && !isRecommended);
   if (current !== undefined) return current;
-  const missing = variants.filter(({ requirements }) =>
+  const failing = variants.filter(({ requirements }) =>
     requirements.some(({ verdict }) => verdict === 'missed'),
   );
-  return missing.sort((a, b) => a.price.value - b.price.value)[0];
+  return failing.sort((a, b) => a.price.value - b.price.value)[0];
 }
 
 export function looksOf(answer: Answer): Looks {

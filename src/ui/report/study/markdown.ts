@@ -1,15 +1,15 @@
-/** The answer of a study for a comment on a pull request. */
+/** Formats the result of a study as Markdown, for a pull request comment. */
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { count } from '../../../util/text/numbers.ts';
 import { yearlyText } from '../../../util/text/yearlyNumbers.ts';
 import { estimateText } from './text.ts';
 
-const cell = (text: string) => text.replaceAll('|', '\\|');
-const row = (cells: readonly string[]) => `| ${cells.map(cell).join(' | ')} |`;
+const escapeCell = (text: string) => text.replaceAll('|', '\\|');
+const tableRow = (cells: readonly string[]) => `| ${cells.map(escapeCell).join(' | ')} |`;
 
-/** What differs from the reference for sure; nothing where the interval holds zero. */
-function changeText(answer: Answer, place: number, figure: Answer['figures'][number]): string {
-  const change = answer.variants[place]!.difference?.[figure.name];
+/** The difference from the reference variant. Empty if its confidence interval includes zero. */
+function changeText(answer: Answer, index: number, figure: Answer['figures'][number]): string {
+  const change = answer.variants[index]!.difference?.[figure.name];
   if (change === undefined || change.high === null || (change.low <= 0 && change.high >= 0)) return '';
   return ` (${change.value > 0 ? '+' : '−'}${yearlyText(Math.abs(change.value), figure.unit)})`;
 }
@@ -21,15 +21,15 @@ export function studyMarkdown(answer: Answer): string {
   return [
     `**${first}** ${others.join(' ')}`.trim(),
     '',
-    row(['a year', ...figures.map(({ label }) => label), ...requirements.map(({ text }) => text)]),
-    row(['---', ...figures.map(() => '---:'), ...requirements.map(() => ':---:')]),
-    ...variants.map(({ name, isRecommended, year, requirements: judged }, place) =>
-      row([
+    tableRow(['a year', ...figures.map(({ label }) => label), ...requirements.map(({ text }) => text)]),
+    tableRow(['---', ...figures.map(() => '---:'), ...requirements.map(() => ':---:')]),
+    ...variants.map(({ name, isRecommended, year, requirements: results }, index) =>
+      tableRow([
         isRecommended ? `**${name}**` : name,
         ...figures.map(
-          (figure) => estimateText(year[figure.name], figure.unit) + changeText(answer, place, figure),
+          (figure) => estimateText(year[figure.name], figure.unit) + changeText(answer, index, figure),
         ),
-        ...judged.map(({ verdict }) => marks[verdict]),
+        ...results.map(({ verdict }) => marks[verdict]),
       ]),
     ),
     '',

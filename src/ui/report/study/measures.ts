@@ -1,4 +1,4 @@
-/** What variants are compared in, for pictures: each with its words, and whether one is surely better than another. */
+/** The metrics that the trade-off chart can plot, with their labels and significance tests. */
 
 import type { Answer, Estimate, StudyRequirement, VariantAnswer } from '../../../analysis/study/answer.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
@@ -17,39 +17,42 @@ export interface Measure {
   readonly limits: YearFigure;
   readonly isYearly: boolean;
   readonly unit: Unit;
-  /** `Shorter outages`. */
+  /** Title phrase for a lower value, e.g. `Shorter outages`. */
   readonly less: string;
-  /** `more needless failovers`. */
+  /** Title phrase for a higher value, e.g. `more needless failovers`. */
   readonly more: string;
-  /** `how long a crash stops the writes`. */
+  /** Description, e.g. `how long a crash stops the writes`. */
   readonly about: string;
   readonly axis: string;
-  /** What the line through a point spans. */
+  /** Describes what the error bar of a point shows. */
   readonly spread: string;
   of(variant: VariantAnswer, reference: VariantAnswer): Range | null;
-  /** -1: surely less than the reference; 1: surely more; 0: nobody can tell. */
+  /** -1 if significantly lower than the reference, 1 if significantly higher, otherwise 0. */
   side(variant: VariantAnswer, reference: VariantAnswer): number;
   text(value: number): string;
 }
 
-type Pair = readonly [Measure, Measure];
+type MetricPair = readonly [Measure, Measure];
 
-function sideOf({ low, high }: Estimate): number {
+function significantSign({ low, high }: Estimate): number {
   if (high !== null && high < 0) return -1;
   return low > 0 ? 1 : 0;
 }
 
-/** Differences come from the same luck, so they are told better than each value alone. */
-function yearly(
+/**
+ * A yearly metric. Error bars use the paired difference from the reference, which is more precise than each
+ * value alone.
+ */
+function yearlyMetric(
   limits: YearFigure,
   unit: Unit,
-  words: Pick<Measure, 'less' | 'more' | 'about' | 'axis'>,
+  labels: Pick<Measure, 'less' | 'more' | 'about' | 'axis'>,
 ): Measure {
   return {
     limits,
     unit,
     isYearly: true,
-    ...words,
+    ...labels,
     spread: '95 % interval of the difference',
     of({ year, difference }, reference) {
       const { value } = year[limits];
@@ -62,12 +65,12 @@ function yearly(
         high: Math.max(value, base + (high ?? 0)),
       };
     },
-    side: ({ difference }) => (difference === null ? 0 : sideOf(difference[limits])),
+    side: ({ difference }) => (difference === null ? 0 : significantSign(difference[limits])),
     text: (value) => yearlyText(value, unit),
   };
 }
 
-const CRASH: Measure = {
+const CRASH_DOWNTIME: Measure = {
   limits: 'withoutWrites',
   isYearly: false,
   unit: 'ms',
@@ -81,30 +84,30 @@ const CRASH: Measure = {
     return { value: crash.median.value, low: quantile(crash.ms, 1)!, high: crash.p99.value };
   },
   side({ crash }, reference) {
-    const [own, other] = [crash?.median, reference.crash?.median];
-    if (!own || !other) return 0;
-    if (own.high !== null && own.high < other.low) return -1;
-    return other.high !== null && own.low > other.high ? 1 : 0;
+    const [median, referenceMedian] = [crash?.median, reference.crash?.median];
+    if (!median || !referenceMedian) return 0;
+    if (median.high !== null && median.high < referenceMedian.low) return -1;
+    return referenceMedian.high !== null && median.low > referenceMedian.high ? 1 : 0;
   },
   text: span,
 };
 
-/** In the order in which people ask for them. */
-const MEASURES: readonly Measure[] = [
-  CRASH,
-  yearly('needless', 'count', {
+/** Ordered by importance to users. */
+const METRICS: readonly Measure[] = [
+  CRASH_DOWNTIME,
+  yearlyMetric('needless', 'count', {
     less: 'Fewer needless failovers',
     more: 'more needless failovers',
     about: 'how often a year a master is replaced that had only stalled',
     axis: 'needless failovers a year',
   }),
-  yearly('lost', 'count', {
+  yearlyMetric('lost', 'count', {
     less: 'Fewer lost writes',
     more: 'more lost writes',
     about: 'how many acknowledged writes a year are gone afterwards',
     axis: 'lost writes a year',
   }),
-  yearly('withoutWrites', 'ms', {
+  yearlyMetric('withoutWrites', 'ms', {
     less: 'Less time without writes',
     more: 'more time without writes',
     about: 'how long a year the application cannot write',
@@ -112,29 +115,36 @@ const MEASURES: readonly Measure[] = [
   }),
 ];
 
-/** The variants for which one speaks and against which the other does, compared with the reference. */
-function oppositions({ variants }: Answer, reference: VariantAnswer, [across, up]: Pair): number {
-  return variants.filter((variant) => across.side(variant, reference) * up.side(variant, reference) < 0)
+/** Counts the variants that are better than the reference in one metric and worse in the other. */
+function countTradeOffs(
+  { variants }: Answer,
+  reference: VariantAnswer,
+  [xMetric, yMetric]: MetricPair,
+): number {
+  return variants.filter((variant) => xMetric.side(variant, reference) * yMetric.side(variant, reference) < 0)
     .length;
 }
 
-export function limitOf({ requirements }: Answer, measure: Measure): StudyRequirement | undefined {
+export function limitOf({ requirements }: Answer, metric: Measure): StudyRequirement | undefined {
   return requirements.find(
-    ({ limits, isYearly }) => limits === measure.limits && isYearly === measure.isYearly,
+    ({ limits, isYearly }) => limits === metric.limits && isYearly === metric.isYearly,
   );
 }
 
-/** The two that speak against each other most; what is required counts for more. Null: nothing speaks against the best. */
-export function opposed(answer: Answer, reference: VariantAnswer): Pair | null {
-  const pairs = MEASURES.flatMap((across, place) =>
-    MEASURES.slice(place + 1).map((up): Pair => [across, up]),
+/**
+ * The two metrics with the strongest trade-off, favoring metrics with a requirement. Null if there is no
+ * trade-off.
+ */
+export function opposed(answer: Answer, reference: VariantAnswer): MetricPair | null {
+  const pairs = METRICS.flatMap((xMetric, index) =>
+    METRICS.slice(index + 1).map((yMetric): MetricPair => [xMetric, yMetric]),
   );
   const ranked = pairs
     .map((pair) => ({
       pair,
       weight:
-        oppositions(answer, reference, pair) *
-        (1 + pair.filter((measure) => limitOf(answer, measure)).length),
+        countTradeOffs(answer, reference, pair) *
+        (1 + pair.filter((metric) => limitOf(answer, metric)).length),
     }))
     .sort((a, b) => b.weight - a.weight);
   return ranked[0]!.weight > 0 ? ranked[0]!.pair : null;

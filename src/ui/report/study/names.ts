@@ -1,11 +1,11 @@
-/** Names of variants in pictures: where there is room, one for all that lie at the same place. */
+/** Places the labels of variants in charts. Variants at the same position share one label. */
 import type { VariantAnswer } from '../../../analysis/study/answer.ts';
 import type { Markup } from '../../../util/html/markup.ts';
 import { type Placer, type Spot, text } from '../../../util/html/plot.ts';
 import { count } from '../../../util/text/numbers.ts';
 import type { Look } from './looks.ts';
 
-/** Beside a point, the usual place first. */
+/** Candidate label positions around a point, preferred position first. */
 export function spotsBeside(x: number, y: number): Spot[] {
   return [
     { x: x + 12, y: y - 10, anchor: 'start' },
@@ -17,7 +17,10 @@ export function spotsBeside(x: number, y: number): Spot[] {
   ];
 }
 
-/** What the names of all have in common: `1 s` for those with it, whatever else they set; else the first and how many more. */
+/**
+ * A shared label for several variants: the common parts of their names, e.g. `1 s`, or else the first name
+ * and a count of the others.
+ */
 export function commonName(variants: readonly VariantAnswer[]): string {
   const [first, ...others] = variants.map(({ name }) => name.split(', '));
   const common = first!.filter((part) => others.every((parts) => parts.includes(part)));
@@ -25,32 +28,35 @@ export function commonName(variants: readonly VariantAnswer[]): string {
   return `${first!.join(', ')} and ${count(others.length, 'other')}`;
 }
 
-/** Those that lie at the same place of a picture share a name there; the first of each group leads it. */
-export function groupsOf<Item>(items: readonly Item[], isSamePlace: (a: Item, b: Item) => boolean): Item[][] {
+/** Groups items that are at the same chart position as the first item of a group. */
+export function groupsOf<Item>(
+  items: readonly Item[],
+  isSamePosition: (a: Item, b: Item) => boolean,
+): Item[][] {
   const groups: Item[][] = [];
   for (const item of items) {
-    const group = groups.find(([leader]) => isSamePlace(leader!, item));
+    const group = groups.find(([first]) => isSamePosition(first!, item));
     if (group === undefined) groups.push([item]);
     else group.push(item);
   }
   return groups;
 }
 
-const LONG = 16;
+const LARGE_LABEL_LIMIT = 16;
 
-/** The variant to take is always told, if not by its name. Null: there is no room. */
+/** Places a label, falling back to "recommended" for the recommended variant. Null if no label fits. */
 export function nameMarkup(
-  place: Placer,
+  placeLabel: Placer,
   variants: readonly VariantAnswer[],
-  look: Look,
+  style: Look,
   spots: readonly Spot[],
   isLarge = false,
 ): Markup | null {
-  for (const words of [commonName(variants), ...(look === 'good' ? ['recommended'] : [])]) {
-    const isTitle = isLarge && look !== 'name' && words.length < LONG;
-    const spot = place(words, spots, isTitle ? 1.3 : 1);
+  for (const label of [commonName(variants), ...(style === 'good' ? ['recommended'] : [])]) {
+    const isEnlarged = isLarge && style !== 'name' && label.length < LARGE_LABEL_LIMIT;
+    const spot = placeLabel(label, spots, isEnlarged ? 1.3 : 1);
     if (spot !== null)
-      return text(spot.x, spot.y, words, spot.anchor, `halo ${look}${isTitle ? ' large' : ''}`);
+      return text(spot.x, spot.y, label, spot.anchor, `halo ${style}${isEnlarged ? ' large' : ''}`);
   }
   return null;
 }

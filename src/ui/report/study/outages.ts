@@ -1,4 +1,4 @@
-/** How long a crash stops the writes: the whole distribution of each variant. */
+/** The chart of write downtime after a master crash: one cumulative distribution per variant. */
 import type {
   Answer,
   Estimate,
@@ -31,10 +31,10 @@ interface Curve {
   readonly crash: Outages;
 }
 
-/** The rarest outages may lie beyond the edge, so that the others have room. */
-const MOST_SHOWN = 0.99;
+/** The x axis covers outages up to this quantile, so that rare long ones do not compress the rest. */
+const MAX_SHOWN_QUANTILE = 0.99;
 
-const PERCENT: Axis = {
+const PERCENT_AXIS: Axis = {
   at: (value) => value / 100,
   ticks: [0, 50, 100].map((value) => ({ value, text: String(value) })),
 };
@@ -43,44 +43,47 @@ function isAboutOutages({ limits, isYearly }: StudyRequirement): boolean {
   return limits === 'withoutWrites' && !isYearly;
 }
 
-/** The outage that this share of all crashes stays below. */
+/** The outage duration at the quantile `share` (between 0 and 1). */
 function outageAt(share: number, { ms }: Outages): number {
   return ms[Math.round(share * (ms.length - 1))]!;
 }
 
-function wayOf({ ms }: Outages, { x, y, width }: Frame, across: Axis): string {
-  const shown = ms.filter((each) => across.at(each) <= 1);
+function curvePath({ ms }: Outages, { x, y, width }: Frame, xAxis: Axis): string {
+  const shown = ms.filter((each) => xAxis.at(each) <= 1);
   const steps = shown.map(
-    (each, place) => `H${pixels(x(across.at(each)))}V${pixels(y((place + 1) / ms.length))}`,
+    (each, index) => `H${pixels(x(xAxis.at(each)))}V${pixels(y((index + 1) / ms.length))}`,
   );
   return `M${x(0)} ${y(0)}${steps.join('')}H${width}`;
 }
 
-/** Where curves run, in steps as high as a line of text. */
-function boxesOf({ crash }: Curve, { x, y }: Frame, across: Axis): Box[] {
+/** Bounding boxes along a curve, each about one text line high, that labels must avoid. */
+function curveBoxes({ crash }: Curve, { x, y }: Frame, xAxis: Axis): Box[] {
   const steps = 24;
-  return Array.from({ length: steps }, (_, place) => ({
-    left: x(across.at(outageAt(place / steps, crash))) - 2,
-    right: x(across.at(outageAt((place + 1) / steps, crash))) + 2,
-    top: y((place + 1) / steps),
-    bottom: y(place / steps),
+  return Array.from({ length: steps }, (_, index) => ({
+    left: x(xAxis.at(outageAt(index / steps, crash))) - 2,
+    right: x(xAxis.at(outageAt((index + 1) / steps, crash))) + 2,
+    top: y((index + 1) / steps),
+    bottom: y(index / steps),
   }));
 }
 
-/** Beside the curve, or on top of it. */
-function spotsAlong({ crash }: Curve, { x, y }: Frame, across: Axis): Spot[] {
+/** Candidate label positions beside the curve or above it. */
+function labelSpotsAlong({ crash }: Curve, { x, y }: Frame, xAxis: Axis): Spot[] {
   const beside = [0.24, 0.4, 0.6, 0.8, 0.1].flatMap((share): Spot[] => {
-    const at = x(across.at(outageAt(share, crash)));
+    const at = x(xAxis.at(outageAt(share, crash)));
     return [
       { x: at + 8, y: y(share), anchor: 'start' },
       { x: at - 8, y: y(share), anchor: 'end' },
     ];
   });
-  return [...beside, { x: x(across.at(outageAt(MOST_SHOWN, crash))), y: y(1) - 8, anchor: 'middle' }];
+  return [...beside, { x: x(xAxis.at(outageAt(MAX_SHOWN_QUANTILE, crash))), y: y(1) - 8, anchor: 'middle' }];
 }
 
-/** Some crashes that take much longer than most of the same variant. */
-function tailText({
+/**
+ * An annotation for a long tail: crashes with over 2.5 times the median downtime. Null unless they make up 1
+ * to 30 %.
+ */
+function tailAnnotation({
   crash: { ms, median },
 }: Curve): { readonly text: string; readonly share: number } | null {
   const from = ms.findIndex((each) => each > 2.5 * median.value);
@@ -89,52 +92,52 @@ function tailText({
   return { text: `1 crash in ${Math.round(1 / share)} takes over ${span(ms[from]!)}`, share };
 }
 
-interface Limit {
+interface LimitLine {
   readonly at: number;
   readonly words: string;
   readonly spot: Spot;
 }
 
-function limitsOf({ requirements }: Answer, { x, y, isNarrow }: Frame, across: Axis): Limit[] {
+function limitLinesOf({ requirements }: Answer, { x, y, isNarrow }: Frame, xAxis: Axis): LimitLine[] {
   return requirements.filter(isAboutOutages).map(({ limit, text: required }) => {
-    const at = pixels(x(across.at(limit)));
+    const at = pixels(x(xAxis.at(limit)));
     const anchor = at > x(0.6) ? 'end' : at < x(0.25) ? 'start' : 'middle';
-    const words = isNarrow ? setting(limit) : `required: ${required}`;
-    return { at, words, spot: { x: at, y: y(1) - 12, anchor } };
+    const label = isNarrow ? setting(limit) : `required: ${required}`;
+    return { at, words: label, spot: { x: at, y: y(1) - 12, anchor } };
   });
 }
 
-function limitMarkup({ at, words, spot }: Limit, { y }: Frame): Markup {
+function limitMarkup({ at, words, spot }: LimitLine, { y }: Frame): Markup {
   return html`<line x1="${at}" x2="${at}" y1="${y(1) - 6}" y2="${y(0)}" stroke="var(--muted)" stroke-dasharray="2 4"/>${text(spot.x, spot.y, words, spot.anchor)}`;
 }
 
-function drawn(answer: Answer, curves: readonly Curve[], frame: Frame): Markup {
+function drawChart(answer: Answer, curves: readonly Curve[], frame: Frame): Markup {
   const required = answer.requirements.filter(isAboutOutages).map(({ limit }) => limit);
-  const values = curves.flatMap(({ crash }) => [crash.median.value, outageAt(MOST_SHOWN, crash)]);
-  const across = axisOf([...values, ...required], 'ms', frame.isNarrow ? 5 : 10);
-  const limits = limitsOf(answer, frame, across);
-  const place = placer(frame, [
-    ...curves.flatMap((curve) => boxesOf(curve, frame, across)),
+  const values = curves.flatMap(({ crash }) => [crash.median.value, outageAt(MAX_SHOWN_QUANTILE, crash)]);
+  const xAxis = axisOf([...values, ...required], 'ms', frame.isNarrow ? 5 : 10);
+  const limits = limitLinesOf(answer, frame, xAxis);
+  const placeLabel = placer(frame, [
+    ...curves.flatMap((curve) => curveBoxes(curve, frame, xAxis)),
     ...limits.map(({ spot, words }) => boxOf(spot, words)),
   ]);
-  const middle = ({ crash }: Curve) => frame.x(across.at(crash.median.value));
-  const groups = groupsOf(curves, (a, b) => Math.abs(middle(a) - middle(b)) < 5);
-  return html`${axes(frame, across, PERCENT, ['', 'without writes after a crash'])}${limits.map((limit) => limitMarkup(limit, frame))}${[
+  const medianX = ({ crash }: Curve) => frame.x(xAxis.at(crash.median.value));
+  const groups = groupsOf(curves, (a, b) => Math.abs(medianX(a) - medianX(b)) < 5);
+  return html`${axes(frame, xAxis, PERCENT_AXIS, ['', 'without writes after a crash'])}${limits.map((limit) => limitMarkup(limit, frame))}${[
     ...curves,
   ]
     .reverse()
     .map(({ look, crash }) => {
       const isPlain = look === 'name';
-      const colour = isPlain ? 'var(--muted)' : COLOURS[look];
-      return html`<path d="${wayOf(crash, frame, across)}" fill="none" stroke="${colour}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
+      const color = isPlain ? 'var(--muted)' : COLOURS[look];
+      return html`<path d="${curvePath(crash, frame, xAxis)}" fill="none" stroke="${color}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
     })}${groups.map((group) => {
     const variants = group.map(({ variant }) => variant);
-    return nameMarkup(place, variants, group[0]!.look, spotsAlong(group[0]!, frame, across));
+    return nameMarkup(placeLabel, variants, group[0]!.look, labelSpotsAlong(group[0]!, frame, xAxis));
   })}${curves.map((curve) => {
-    const tail = curve.look === 'name' ? null : tailText(curve);
+    const tail = curve.look === 'name' ? null : tailAnnotation(curve);
     if (tail === null) return null;
     const y = frame.y(1 - tail.share) + 20;
-    const spot = place(tail.text, [{ x: frame.width, y, anchor: 'end' }]);
+    const spot = placeLabel(tail.text, [{ x: frame.width, y, anchor: 'end' }]);
     return spot && text(spot.x, spot.y, tail.text, spot.anchor, curve.look);
   })}`;
 }
@@ -144,22 +147,24 @@ function quantileText({ value, low, high }: Estimate): string {
 }
 
 export function outages(answer: Answer): Markup | null {
-  const looks = looksOf(answer);
-  const curves = looks.byRank.flatMap((variant): Curve[] =>
-    variant.crash === null ? [] : [{ variant, crash: variant.crash, look: looks.of(variant) }],
+  const styles = looksOf(answer);
+  const curves = styles.byRank.flatMap((variant): Curve[] =>
+    variant.crash === null ? [] : [{ variant, crash: variant.crash, look: styles.of(variant) }],
   );
   if (curves.length === 0) return null;
   const title = 'How long a crash stops the writes';
   const runs = curves.map(({ crash }) => crash.runs);
-  const [least, most] = [Math.min(...runs), Math.max(...runs)];
-  const played =
-    least === most ? count(most, 'crash', 'crashes') : `${least} to ${most} crashes of each variant`;
+  const [minRuns, maxRuns] = [Math.min(...runs), Math.max(...runs)];
+  const crashCountText =
+    minRuns === maxRuns
+      ? count(maxRuns, 'crash', 'crashes')
+      : `${minRuns} to ${maxRuns} crashes of each variant`;
   return section(
     {
       title,
-      about: `The master dies and does not come back soon. Of ${played}, the percentage after which writes were possible again.`,
+      about: `The master dies and does not come back soon. Of ${crashCountText}, the percentage after which writes were possible again.`,
     },
-    picture(title, { wide: 310, narrow: 270 }, (frame) => drawn(answer, curves, frame)),
+    picture(title, { wide: 310, narrow: 270 }, (frame) => drawChart(answer, curves, frame)),
     figuresTable(
       title,
       ['half of them within', '99 of 100 within', 'crashes'],

@@ -1,4 +1,4 @@
-/** The answer of a study as one page of HTML. */
+/** Renders the result of a study as one HTML page. */
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { page } from '../../../util/html/page.ts';
@@ -10,32 +10,37 @@ import { outages } from './outages.ts';
 import { tradeOff } from './tradeOff.ts';
 import { worstRuns } from './worstRuns.ts';
 
-const ENDS: Readonly<Record<Answer['end'], string>> = {
+const END_TEXTS: Readonly<Record<Answer['end'], string>> = {
   firm: 'enough to be certain',
   budget: 'too few to be certain',
   stopped: 'stopped early',
   underway: 'still running',
 };
 
-const MOST_TOLD = 4;
+const MAX_LISTED_FAULTS = 4;
 
-/** The faults that decide, so that nobody takes the answer for more than it is. */
-function condition(answer: Answer): Markup {
+/**
+ * The caveat below the recommendation: the most costly faults that the result assumes, and its sensitivity.
+ */
+function caveatMarkup(answer: Answer): Markup {
   const { faults, turns, decides } = answer;
   const { shares } = shownOf(answer);
-  const told = faults
-    .map((fault, place) => ({ fault, ms: shares[place]!.year.withoutWrites.value }))
+  const listed = faults
+    .map((fault, index) => ({ fault, ms: shares[index]!.year.withoutWrites.value }))
     .filter(({ fault, ms }) => !fault.isApart && ms > 0)
     .sort((a, b) => b.ms - a.ms)
-    .slice(0, MOST_TOLD)
+    .slice(0, MAX_LISTED_FAULTS)
     .map(({ fault }) => `${Number(yearlyCount(fault.inAll))} × ${fault.name}`);
-  const year = told.length === 0 ? 'It rests on ' : `It rests on a year with ${list(told)}: `;
+  const year = listed.length === 0 ? 'It rests on ' : `It rests on a year with ${list(listed)}: `;
   return html`${prose(year)}<a href="#${GROUNDS}">all faults, and where their rates come from</a>.${
     turns === null ? null : prose(` ${turns}`)
   }${decides === null ? null : prose(` Without the requirement “${decides}” another variant would be better.`)}`;
 }
 
-/** `links`: the file of a worst run → where a browser shows it; `lab`: what is there to show it, if that is this page. */
+/**
+ * @param links maps the file of a worst run to the URL that shows it in the lab
+ * @param lab the embedded lab, if this page shows the runs itself
+ */
 export function studyPage(
   answer: Answer,
   links: ReadonlyMap<string, string> = new Map(),
@@ -43,10 +48,10 @@ export function studyPage(
 ): string {
   const { deployment, runs, end, question, sentences, source, seed, command } = answer;
   return page({
-    about: `${deployment} · ${count(runs, 'run')}, ${ENDS[end]}`,
+    about: `${deployment} · ${count(runs, 'run')}, ${END_TEXTS[end]}`,
     question,
     answer: sentences,
-    condition: condition(answer),
+    condition: caveatMarkup(answer),
     sections: [
       tradeOff(answer),
       outages(answer),

@@ -1,4 +1,7 @@
-/** The answer of a study for a terminal: the sentence on top, then a table that fits the page, then what it rests on. */
+/**
+ * Formats the result of a study for a terminal: the summary, a table that fits the page width, and the
+ * assumptions.
+ */
 import type { Answer, Estimate, VariantAnswer, YearFigureWords } from '../../../analysis/study/answer.ts';
 import { count, list, span } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
@@ -6,24 +9,24 @@ import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { withReach, yearlyCount, yearlySpan, yearlyText } from '../../../util/text/yearlyNumbers.ts';
 
 const INDENT = 11;
-const LEAST_NAME = 12;
-const VERDICTS = { met: '✓', missed: '✗', open: '?' } as const;
+const MIN_NAME_WIDTH = 12;
+const VERDICT_MARKS = { met: '✓', missed: '✗', open: '?' } as const;
 
 interface Column {
-  /** Two lines. */
+  /** The two lines of the column heading. */
   readonly head: readonly [string, string];
   readonly cells: readonly string[];
 }
 
-/** `5.1 ±0.3 min`; what never happened has its bound alone. */
+/** Formats an estimate, e.g. `5.1 ±0.3 min`. An event that was never observed shows only its upper bound. */
 export function estimateText({ value, low, high }: Estimate, unit: 'ms' | 'count'): string {
   if (value === 0 && high === null) return '?';
   if (value === 0) return high ? `< ${yearlyText(high, unit)}` : '0';
-  const reach = high === null ? value - low : (high - low) / 2;
-  return reach < value / 100 ? yearlyText(value, unit) : withReach(value, reach, unit);
+  const margin = high === null ? value - low : (high - low) / 2;
+  return margin < value / 100 ? yearlyText(value, unit) : withReach(value, margin, unit);
 }
 
-const HEADS: Readonly<Record<YearFigureWords['name'], readonly [string, string]>> = {
+const HEADINGS: Readonly<Record<YearFigureWords['name'], readonly [string, string]>> = {
   withoutWrites: ['no writes', 'for'],
   needless: ['needless', 'failovers'],
   lost: ['lost', 'writes'],
@@ -32,11 +35,11 @@ const HEADS: Readonly<Record<YearFigureWords['name'], readonly [string, string]>
 };
 
 function columnsOf({ figures, variants, requirements }: Answer): Column[] {
-  const marks = ({ requirements: judged }: VariantAnswer) =>
-    judged.map(({ verdict }) => VERDICTS[verdict]).join(' ');
+  const marks = ({ requirements: results }: VariantAnswer) =>
+    results.map(({ verdict }) => VERDICT_MARKS[verdict]).join(' ');
   return [
     ...figures.map(({ name, unit }) => ({
-      head: HEADS[name],
+      head: HEADINGS[name],
       cells: variants.map(({ year }) => estimateText(year[name], unit)),
     })),
     ...(variants.some(({ emptied }) => emptied.value > 0)
@@ -56,29 +59,29 @@ function crashText(crash: VariantAnswer['crash']): string {
   return crash === null ? '' : span(crash.median.value);
 }
 
-/** Heads and rows, the recommended one marked. */
+/** The heading and rows of the table, with the recommended variant marked. */
 export function tableLines(answer: Answer, paint: Paint): string[] {
   const { variants } = answer;
   const columns = columnsOf(answer);
   const widths = columns.map(({ head, cells }) =>
     Math.max(...[...head, ...cells].map((text) => text.length)),
   );
-  const room = PAGE_WIDTH - widths.reduce((sum, width) => sum + 2 + width, 2);
+  const availableWidth = PAGE_WIDTH - widths.reduce((sum, width) => sum + 2 + width, 2);
   const longest = Math.max(6, ...variants.map(({ name }) => name.length));
-  const nameWidth = Math.min(longest, Math.max(LEAST_NAME, room));
+  const nameWidth = Math.min(longest, Math.max(MIN_NAME_WIDTH, availableWidth));
   const row = (name: string, texts: readonly string[]) =>
-    `${name.padEnd(nameWidth)}${texts.map((text, place) => `  ${text.padStart(widths[place]!)}`).join('')}`.trimEnd();
+    `${name.padEnd(nameWidth)}${texts.map((text, index) => `  ${text.padStart(widths[index]!)}`).join('')}`.trimEnd();
   const heads = [0, 1].map((line) =>
     `  ${row(
       line === 1 ? 'a year' : '',
       columns.map(({ head }) => head[line]!),
     )}`.trimEnd(),
   );
-  const rows = variants.map(({ name, isRecommended }, place) => {
+  const rows = variants.map(({ name, isRecommended }, index) => {
     const short = name.length > nameWidth ? `${name.slice(0, nameWidth - 1)}…` : name;
     const text = `${isRecommended ? '→' : ' '} ${row(
       short,
-      columns.map(({ cells }) => cells[place]!),
+      columns.map(({ cells }) => cells[index]!),
     )}`;
     return isRecommended ? paint.bold(text) : text;
   });
@@ -86,52 +89,56 @@ export function tableLines(answer: Answer, paint: Paint): string[] {
 }
 
 function requirementLines({ requirements, variants }: Answer): string[] {
-  return requirements.map(({ text, unit }, place) => {
-    const missing = variants.flatMap(({ name, requirements: judged }) => {
-      const { verdict, observed } = judged[place]!;
+  return requirements.map(({ text, unit }, index) => {
+    const missing = variants.flatMap(({ name, requirements: results }) => {
+      const { verdict, observed } = results[index]!;
       return verdict === 'missed'
         ? [`“${name}” (${unit === 'ms' ? span(observed!.value) : yearlyCount(observed!.value)})`]
         : [];
     });
-    const open = variants.filter(({ requirements: judged }) => judged[place]!.verdict === 'open');
+    const undecided = variants.filter(({ requirements: results }) => results[index]!.verdict === 'open');
     return [
       `${text}: `,
       missing.length === 0 ? 'all meet it' : `not met by ${list(missing)}`,
-      ...(open.length === 0 ? [] : [`, not certain for ${list(open.map(({ name }) => name))}`]),
+      ...(undecided.length === 0 ? [] : [`, not certain for ${list(undecided.map(({ name }) => name))}`]),
     ].join('');
   });
 }
 
-const shownOf = ({ variants }: Answer) => variants.find(({ isRecommended }) => isRecommended) ?? variants[0]!;
+const featuredVariantOf = ({ variants }: Answer) =>
+  variants.find(({ isRecommended }) => isRecommended) ?? variants[0]!;
 
-const MOST_TOLD = 4;
+const MAX_LISTED_FAULTS = 4;
 
-/** The faults that cost the recommended variant, or the first one, most, with their shares of the time without writes. */
-function restsOn(answer: Answer): string[] {
-  const costs = shownOf(answer)
-    .shares.map(({ year }, place) => ({ fault: answer.faults[place]!, ms: year.withoutWrites.value }))
+/**
+ * Lists the most costly faults of the recommended (or first) variant, with their shares of the write
+ * downtime.
+ */
+function mainFaultsText(answer: Answer): string[] {
+  const costs = featuredVariantOf(answer)
+    .shares.map(({ year }, index) => ({ fault: answer.faults[index]!, ms: year.withoutWrites.value }))
     .filter(({ fault, ms }) => !fault.isApart && ms > 0)
     .sort((a, b) => b.ms - a.ms);
   if (costs.length === 0) return [];
-  const all = costs.reduce((sum, { ms }) => sum + ms, 0);
-  const told = costs.slice(0, MOST_TOLD).map(({ fault, ms }, place) => {
-    const of = place === 0 ? ' of the time without writes' : '';
-    return `${yearlyCount(fault.inAll)} × ${fault.name} (${Math.round((100 * ms) / all)} %${of})`;
+  const totalMs = costs.reduce((sum, { ms }) => sum + ms, 0);
+  const listed = costs.slice(0, MAX_LISTED_FAULTS).map(({ fault, ms }, index) => {
+    const of = index === 0 ? ' of the time without writes' : '';
+    return `${yearlyCount(fault.inAll)} × ${fault.name} (${Math.round((100 * ms) / totalMs)} %${of})`;
   });
-  return [`a year with ${list([...told, ...(costs.length > MOST_TOLD ? ['rarer faults'] : [])])}`];
+  return [`a year with ${list([...listed, ...(costs.length > MAX_LISTED_FAULTS ? ['rarer faults'] : [])])}`];
 }
 
-function apartText(answer: Answer): string[] {
-  const apart = answer.faults.flatMap((fault, place) => (fault.isApart ? [{ fault, place }] : []));
-  if (apart.length === 0) return [];
-  const { shares } = shownOf(answer);
-  const ms = apart.reduce((sum, { place }) => sum + shares[place]!.year.withoutWrites.value, 0);
-  const told = apart.map(({ fault: { about, name } }) => `${about} (${name})`);
-  return [`${yearlySpan(ms)} a year without writes, whatever you choose: ${told.join('; ')}`];
+function excludedFaultsText(answer: Answer): string[] {
+  const excluded = answer.faults.flatMap((fault, index) => (fault.isApart ? [{ fault, index }] : []));
+  if (excluded.length === 0) return [];
+  const { shares } = featuredVariantOf(answer);
+  const ms = excluded.reduce((sum, { index }) => sum + shares[index]!.year.withoutWrites.value, 0);
+  const listed = excluded.map(({ fault: { about, name } }) => `${about} (${name})`);
+  return [`${yearlySpan(ms)} a year without writes, whatever you choose: ${listed.join('; ')}`];
 }
 
-/** The command in one piece, to be copied; below it what happens. */
-function worstLines({ variants }: Answer): string[] {
+/** For each worst run: the replay command, unwrapped so that it can be copied, and a description below it. */
+function worstRunLines({ variants }: Answer): string[] {
   return variants.flatMap(({ worst }) =>
     worst?.command
       ? [
@@ -142,10 +149,10 @@ function worstLines({ variants }: Answer): string[] {
   );
 }
 
-function endText({ end, runs, variants, application }: Answer): string {
+function methodText({ end, runs, variants, application }: Answer): string {
   const certain = end === 'firm' ? '; more of them would not change the answer' : '';
-  const pace = `${application.name} writes ${application.writesPerSecond} times a second`;
-  return `${count(runs, 'run')} of ${count(variants.length, 'variant')}${certain}; ${pace}`;
+  const writeRate = `${application.name} writes ${application.writesPerSecond} times a second`;
+  return `${count(runs, 'run')} of ${count(variants.length, 'variant')}${certain}; ${writeRate}`;
 }
 
 export function studyText(answer: Answer, paint: Paint): string {
@@ -170,9 +177,9 @@ export function studyText(answer: Answer, paint: Paint): string {
     ...block('required', requirementLines(answer)),
     ...block('decides', decides === null ? [] : [`“${decides}”: without it another variant would be better`]),
     ...block('turns it', turns === null ? [] : [turns]),
-    ...block('rests on', restsOn(answer)),
-    ...block('apart', apartText(answer)),
-    ...block('played', [endText(answer)]),
-    ...labelled('the worst', worstLines(answer), INDENT),
+    ...block('rests on', mainFaultsText(answer)),
+    ...block('apart', excludedFaultsText(answer)),
+    ...block('played', [methodText(answer)]),
+    ...labelled('the worst', worstRunLines(answer), INDENT),
   ].join('\n');
 }

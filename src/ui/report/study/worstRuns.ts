@@ -1,4 +1,4 @@
-/** The run that cost each variant most, ready to be played again. */
+/** The section of a study page that lists the worst run of each variant, with replay commands. */
 import type { Answer, VariantAnswer, WorstRun } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { section } from '../../../util/html/page.ts';
@@ -6,30 +6,30 @@ import { list } from '../../../util/text/numbers.ts';
 import { quoted } from '../../../util/text/shellCommand.ts';
 import { commonName } from './names.ts';
 
-interface Told {
+interface WorstRunGroup {
   readonly variants: VariantAnswer[];
   readonly runs: WorstRun[];
 }
 
-const MOST_NAMED = 4;
+const MAX_LISTED_NAMES = 4;
 
-/** Variants that the same thing hit as hard share a place. */
-function together(variants: readonly VariantAnswer[]): Told[] {
-  const told = new Map<string, Told>();
+/** Groups the variants whose worst runs have the same description and cost. */
+function groupByWorstRun(variants: readonly VariantAnswer[]): WorstRunGroup[] {
+  const groups = new Map<string, WorstRunGroup>();
   for (const variant of variants) {
     const { worst } = variant;
     if (worst === null) continue;
     const text = `${worst.happened}: ${worst.cost}`;
-    const same = told.get(text) ?? { variants: [], runs: [] };
-    told.set(text, same);
-    same.variants.push(variant);
-    same.runs.push(worst);
+    const group = groups.get(text) ?? { variants: [], runs: [] };
+    groups.set(text, group);
+    group.variants.push(variant);
+    group.runs.push(worst);
   }
-  return [...told.values()];
+  return [...groups.values()];
 }
 
-/** The command that plays it, and how to look at it. */
-function ways({ file, seed, command }: WorstRun, links: ReadonlyMap<string, string>): Markup | null {
+/** The replay command, and a link or command that opens the run in the lab. */
+function replayMarkup({ file, seed, command }: WorstRun, links: ReadonlyMap<string, string>): Markup | null {
   if (file === null) return null;
   const link = links.get(file);
   const lab = ['sentinelsim', 'lab', file, '--seed', String(seed)].map(quoted).join(' ');
@@ -37,8 +37,8 @@ function ways({ file, seed, command }: WorstRun, links: ReadonlyMap<string, stri
 }
 
 export function worstRuns({ variants }: Answer, links: ReadonlyMap<string, string>): Markup | null {
-  const told = together(variants);
-  if (told.length === 0) return null;
+  const groups = groupByWorstRun(variants);
+  if (groups.length === 0) return null;
   return section(
     {
       title: variants.length === 1 ? 'The worst run' : 'The worst run of each',
@@ -47,10 +47,10 @@ export function worstRuns({ variants }: Answer, links: ReadonlyMap<string, strin
           ? 'Each command plays it again.'
           : 'Each command plays it again: run tells what happened, lab shows it in the browser.',
     },
-    html`<ul class="list">${told.map(({ variants: hit, runs }) => {
+    html`<ul class="list">${groups.map(({ variants: affected, runs }) => {
       const { happened, cost } = runs[0]!;
       return html`
-<li><b>${prose(hit.length > MOST_NAMED ? commonName(hit) : list(hit.map(({ name }) => name)))}</b><div>${prose(`${happened}: ${cost}.`)}${runs.map((run) => ways(run, links))}</div></li>`;
+<li><b>${prose(affected.length > MAX_LISTED_NAMES ? commonName(affected) : list(affected.map(({ name }) => name)))}</b><div>${prose(`${happened}: ${cost}.`)}${runs.map((run) => replayMarkup(run, links))}</div></li>`;
     })}</ul>`,
   );
 }

@@ -1,10 +1,10 @@
-/** What a cluster survives, as one JSON document. */
+/** Formats the result of `sentinelsim survive` as one JSON document. */
 
 import type { Line } from '../../../analysis/survive/lines.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
 import { groupsOf } from '../../../simulation/run/groups.ts';
 
-function lineJson({ what, isSurvived, why, fate, losses }: Line) {
+function rowJson({ what, isSurvived, why, fate, losses }: Line) {
   return {
     what,
     isSurvived,
@@ -24,7 +24,7 @@ function survivalJson({ ground, one, two, lines, change }: Survival) {
     machines: [...ground.deployment.boxes.values()],
     one,
     two,
-    lines: lines.map(lineJson),
+    lines: lines.map(rowJson),
     change,
   };
 }

@@ -1,4 +1,7 @@
-/** A cluster as a map: machines with what is on them; a line between two says what comes of losing both. */
+/**
+ * Draws a cluster as an SVG map of machines and their nodes. The line between two machines shows whether
+ * losing both is survived.
+ */
 
 import type { Loss, PartKind } from '../../../analysis/survive/losses.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
@@ -8,103 +11,108 @@ import { type Frame, picture, pixels, text } from '../../../util/html/plot.ts';
 
 type Nodes = readonly string[];
 
-interface Place {
+interface MachinePosition {
   readonly nodes: Nodes;
   readonly x: number;
   readonly y: number;
 }
 
 const LINE_HEIGHT = 24;
-const SIGN_WIDTH = 7.4;
+const CHAR_WIDTH = 7.4;
 const PADDING = 14;
-const GLYPH = 22;
+const GLYPH_WIDTH = 22;
 
-/** Whether a loss of just these, crash and silence, is survived. */
-type Verdict = (kind: PartKind, ...ends: readonly Nodes[]) => boolean;
+/** Returns true if the failure of exactly these components is survived, both as a crash and as silence. */
+type SurvivalLookup = (kind: PartKind, ...ends: readonly Nodes[]) => boolean;
 
-function verdictOf({ lines }: Survival): Verdict {
+function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
   const keyOf = (kind: PartKind, ends: readonly Nodes[]) =>
     `${kind}: ${ends
       .map((nodes) => nodes.join())
       .sort()
       .join(' | ')}`;
-  const isPlain = ({ parts }: Loss) => parts.every(({ kind }) => kind !== 'link' && kind === parts[0]!.kind);
+  const hasSingleKind = ({ parts }: Loss) =>
+    parts.every(({ kind }) => kind !== 'link' && kind === parts[0]!.kind);
   const fatal = lines
     .filter(({ isSurvived }) => !isSurvived)
-    .flatMap(({ losses }) => losses.filter(isPlain))
+    .flatMap(({ losses }) => losses.filter(hasSingleKind))
     .map(({ parts }) =>
       keyOf(
         parts[0]!.kind,
         parts.flatMap(({ ends }) => ends),
       ),
     );
-  const known = new Set(fatal);
-  return (kind, ...ends) => !known.has(keyOf(kind, ends));
+  const fatalKeys = new Set(fatal);
+  return (kind, ...ends) => !fatalKeys.has(keyOf(kind, ends));
 }
 
-/** Round the middle, the machine of the master on top, and as far apart as there is room. */
-function placesOf(machines: readonly Nodes[], { width, height }: Frame): Place[] {
+/** Arranges the machines in a circle that fills the frame, with the master's machine at the top. */
+function layOutMachines(machines: readonly Nodes[], { width, height }: Frame): MachinePosition[] {
   const widest = Math.max(...machines.map(widthOf));
   const tallest = Math.max(...machines.map(heightOf));
   const isCramped = 2 * widest + PADDING > width;
-  const spots = machines.map((_, place): readonly [number, number] => {
-    // One below the other, at both sides in turn: so the lines can be seen beside them.
-    if (isCramped) return [place % 2, place];
-    const angle = 2 * Math.PI * (place / machines.length - 1 / 4);
+  const spots = machines.map((_, index): readonly [number, number] => {
+    // In a narrow frame, stack the machines on alternating sides, so that the lines stay visible.
+    if (isCramped) return [index % 2, index];
+    const angle = 2 * Math.PI * (index / machines.length - 1 / 4);
     return [Math.cos(angle), Math.sin(angle)];
   });
-  const spread = (values: readonly number[], from: number, to: number) => {
-    const [least, greatest] = [Math.min(...values), Math.max(...values)];
-    if (greatest - least < 0.01) return values.map(() => (from + to) / 2);
-    return values.map((value) => from + ((value - least) / (greatest - least)) * (to - from));
+  const scale = (values: readonly number[], from: number, to: number) => {
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    if (max - min < 0.01) return values.map(() => (from + to) / 2);
+    return values.map((value) => from + ((value - min) / (max - min)) * (to - from));
   };
   const edge = (size: number) => size / 2 + 2;
-  const x = spread(
-    spots.map(([across]) => across),
+  const x = scale(
+    spots.map(([unitX]) => unitX),
     edge(widest),
     width - edge(widest),
   );
-  const y = spread(
-    spots.map(([, down]) => down),
+  const y = scale(
+    spots.map(([, unitY]) => unitY),
     edge(tallest),
     height - edge(tallest),
   );
-  return machines.map((nodes, place) => ({ nodes, x: x[place]!, y: y[place]! }));
+  return machines.map((nodes, index) => ({ nodes, x: x[index]!, y: y[index]! }));
 }
 
 const widthOf = (nodes: Nodes) =>
-  2 * PADDING + GLYPH + SIGN_WIDTH * Math.max(...nodes.map(({ length }) => length));
+  2 * PADDING + GLYPH_WIDTH + CHAR_WIDTH * Math.max(...nodes.map(({ length }) => length));
 const heightOf = (nodes: Nodes) => LINE_HEIGHT * nodes.length + PADDING;
 
-const colourOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--bad)');
+const colorOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--bad)');
 
-function way(one: Place, other: Place, isSurvived: boolean): Markup {
-  const colour = colourOf(isSurvived);
+function pairLine(one: MachinePosition, other: MachinePosition, isSurvived: boolean): Markup {
+  const color = colorOf(isSurvived);
   const [x, y] = [(one.x + other.x) / 2, (one.y + other.y) / 2];
-  return html`<line x1="${pixels(one.x)}" y1="${pixels(one.y)}" x2="${pixels(other.x)}" y2="${pixels(other.y)}" stroke="${colour}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${text(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
+  return html`<line x1="${pixels(one.x)}" y1="${pixels(one.y)}" x2="${pixels(other.x)}" y2="${pixels(other.y)}" stroke="${color}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${text(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
 }
 
-/** A master is a full disc, a replica a ring, a Sentinel an eye. */
-function glyph(x: number, y: number, role: 'master' | 'replica' | 'sentinel', colour: string): Markup {
+/** A master is a filled circle, a replica is a ring, and a Sentinel is an eye. */
+function glyph(x: number, y: number, role: 'master' | 'replica' | 'sentinel', color: string): Markup {
   if (role === 'sentinel')
-    return html`<ellipse cx="${x}" cy="${y}" rx="8" ry="5" fill="none" stroke="${colour}" stroke-width="1.5"/><circle cx="${x}" cy="${y}" r="2" fill="${colour}"/>`;
-  return html`<circle cx="${x}" cy="${y}" r="5.5" fill="${role === 'master' ? colour : 'none'}" stroke="${colour}" stroke-width="1.5"/>`;
+    return html`<ellipse cx="${x}" cy="${y}" rx="8" ry="5" fill="none" stroke="${color}" stroke-width="1.5"/><circle cx="${x}" cy="${y}" r="2" fill="${color}"/>`;
+  return html`<circle cx="${x}" cy="${y}" r="5.5" fill="${role === 'master' ? color : 'none'}" stroke="${color}" stroke-width="1.5"/>`;
 }
 
-function machine({ nodes, x, y }: Place, survival: Survival, verdict: Verdict): Markup {
+function machineMarkup(
+  { nodes, x, y }: MachinePosition,
+  survival: Survival,
+  survives: SurvivalLookup,
+): Markup {
   const { deployment } = survival.ground;
   const master = firstMaster(deployment);
   const [width, height] = [widthOf(nodes), heightOf(nodes)];
   const [left, top] = [pixels(x - width / 2), pixels(y - height / 2)];
-  const isSurvived = verdict('machine', nodes);
-  return html`<rect x="${left}" y="${top}" width="${pixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colourOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
-    (name, place) => {
+  const isSurvived = survives('machine', nodes);
+  return html`<rect x="${left}" y="${top}" width="${pixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colorOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
+    (name, index) => {
       const isServer = deployment.redis.some((node) => node.name === name);
       const role = name === master ? 'master' : isServer ? 'replica' : 'sentinel';
-      const middle = pixels(top + PADDING / 2 + LINE_HEIGHT * (place + 0.5));
-      const isSpared = verdict('process', [name]);
-      const colour = isSpared ? 'var(--ink)' : 'var(--bad)';
-      return html`${glyph(left + PADDING + 6, middle, role, colour)}${text(left + PADDING + GLYPH, middle + 4.5, name, 'start', isSpared ? 'name' : 'bad')}`;
+      const middle = pixels(top + PADDING / 2 + LINE_HEIGHT * (index + 0.5));
+      const isProcessSurvived = survives('process', [name]);
+      const color = isProcessSurvived ? 'var(--ink)' : 'var(--bad)';
+      return html`${glyph(left + PADDING + 6, middle, role, color)}${text(left + PADDING + GLYPH_WIDTH, middle + 4.5, name, 'start', isProcessSurvived ? 'name' : 'bad')}`;
     },
   )}`;
 }
@@ -115,7 +123,7 @@ export function map(survival: Survival): Markup {
   const machines = [...deployment.boxes.values()].sort(
     (a, b) => Number(b.includes(master)) - Number(a.includes(master)),
   );
-  const verdict = verdictOf(survival);
+  const survives = createSurvivalLookup(survival);
   const tallest = Math.max(...machines.map(heightOf));
   const wide = machines.length < 2 ? tallest + 4 : 160 + tallest + 24 * machines.length;
   const narrow = machines.length < 2 ? tallest + 4 : (tallest + 36) * Math.max(2, machines.length * 0.9);
@@ -123,10 +131,12 @@ export function map(survival: Survival): Markup {
     'The machines of the cluster, and which two can be lost together',
     { wide, narrow },
     (frame) => {
-      const places = placesOf(machines, frame);
-      return html`${places.flatMap((one, place) =>
-        places.slice(place + 1).map((other) => way(one, other, verdict('machine', one.nodes, other.nodes))),
-      )}${places.map((place) => machine(place, survival, verdict))}`;
+      const positions = layOutMachines(machines, frame);
+      return html`${positions.flatMap((one, index) =>
+        positions
+          .slice(index + 1)
+          .map((other) => pairLine(one, other, survives('machine', one.nodes, other.nodes))),
+      )}${positions.map((index) => machineMarkup(index, survival, survives))}`;
     },
   );
 }

@@ -1,4 +1,4 @@
-/** What a cluster survives, as one page of HTML. */
+/** Renders the result of `sentinelsim survive` as one HTML page. */
 
 import type { Line } from '../../../analysis/survive/lines.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
@@ -10,40 +10,40 @@ import { VERSION } from '../../../util/version.ts';
 import { map } from './map.ts';
 import { betterText, FIGURES, membersText, playedText, scoresText, whatText } from './words.ts';
 
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-function rowOf(line: Line, survival: Survival) {
-  const { isSurvived, why } = line;
-  const reason = why === null ? null : html`<small>${prose(capital(why))}</small>`;
+function tableRowOf(row: Line, survival: Survival) {
+  const { isSurvived, why } = row;
+  const reason = why === null ? null : html`<small>${prose(capitalize(why))}</small>`;
   return {
-    head: html`${isSurvived ? '✓' : '✗'} ${prose(capital(whatText(line)))}${reason}`,
-    cells: FIGURES.map(({ cell }) => ({ content: prose(cell(line, survival)) })),
+    head: html`${isSurvived ? '✓' : '✗'} ${prose(capitalize(whatText(row)))}${reason}`,
+    cells: FIGURES.map(({ cell }) => ({ content: prose(cell(row, survival)) })),
   };
 }
 
 function sectionsOf(survival: Survival, title: string): Markup[] {
-  const better = betterText(survival);
+  const suggestion = betterText(survival);
   const isAssumed = survival.ground.names.size === 0;
-  const where = isAssumed
+  const placementNote = isAssumed
     ? ' What is on which machine is assumed: x-sentinelsim: { boxes: … } in the compose file says it otherwise.'
     : '';
   return [
     section(
       {
         title,
-        about: `A frame is a machine, a line joins two that are lost at once. ✓ and blue: writes go on without your help. ✗, orange and dashed: they do not.${where}`,
+        about: `A frame is a machine, a line joins two that are lost at once. ✓ and blue: writes go on without your help. ✗, orange and dashed: they do not.${placementNote}`,
       },
       map(survival),
     ),
-    ...(better === null
+    ...(suggestion === null
       ? []
-      : [section({ title: 'To survive more' }, html`<p>${prose(capital(better))}</p>`)]),
+      : [section({ title: 'To survive more' }, html`<p>${prose(capitalize(suggestion))}</p>`)]),
     section(
       { title: 'What comes of each loss', about: 'Losses that behave alike are one row.' },
       table({
         caption: 'Losses, and what comes of them',
         heads: ['lost', ...FIGURES.map((figure) => figure.title)],
-        rows: survival.lines.map((line) => rowOf(line, survival)),
+        rows: survival.lines.map((row) => tableRowOf(row, survival)),
         isRuled: true,
       }),
     ),
@@ -54,17 +54,17 @@ export function survivePage(survivals: readonly Survival[]): string {
   const [first] = survivals;
   const { name } = first!.ground.deployment;
   const nameOf = ({ ground }: Survival) => groupsOf(ground.deployment)[0]?.name ?? name;
-  const isAlone = survivals.length === 1;
+  const hasOneMaster = survivals.length === 1;
   return page({
-    about: isAlone
+    about: hasOneMaster
       ? membersText(first!)
       : survivals.map((each) => `${nameOf(each)}: ${membersText(each)}`).join(' · '),
     question: `What does ${name} survive?`,
     answer: survivals.map(
-      (each) => `${capital(`${isAlone ? '' : `${nameOf(each)}: `}${scoresText(each)}`)}.`,
+      (each) => `${capitalize(`${hasOneMaster ? '' : `${nameOf(each)}: `}${scoresText(each)}`)}.`,
     ),
     condition: null,
-    sections: survivals.flatMap((each) => sectionsOf(each, isAlone ? 'The map' : nameOf(each))),
+    sections: survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'The map' : nameOf(each))),
     foot: prose(`Simulated by sentinelsim ${VERSION}: ${playedText(first!)}.`),
   });
 }

@@ -1,4 +1,4 @@
-/** What a cluster survives, as a table for a person. */
+/** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
 import type { Line } from '../../../analysis/survive/lines.ts';
 import { machineName } from '../../../analysis/survive/losses.ts';
@@ -14,39 +14,39 @@ const GAP = 2;
 const COLUMNS: readonly Column[] = [{ title: 'lost', cell: whatText }, ...FIGURES];
 const WIDTHS = [33, 13, 16, 13, 15];
 
-function row(cells: readonly string[]): string[] {
-  const folded = cells.map((text, place) => wrap(text, WIDTHS[place]!));
-  const height = Math.max(...folded.map((lines) => lines.length));
+function formatCells(cells: readonly string[]): string[] {
+  const wrapped = cells.map((text, index) => wrap(text, WIDTHS[index]!));
+  const height = Math.max(...wrapped.map((lines) => lines.length));
   return Array.from({ length: height }, (_, line) =>
-    folded
-      .map((lines, place) => (lines[line] ?? '').padEnd(WIDTHS[place]! + GAP))
+    wrapped
+      .map((lines, index) => (lines[line] ?? '').padEnd(WIDTHS[index]! + GAP))
       .join('')
       .trimEnd(),
   );
 }
 
-function lineText(line: Line, survival: Survival, paint: Paint): string[] {
-  const mark = line.isSurvived ? paint.green('✓') : paint.red('✗');
-  const rows = row(COLUMNS.map(({ cell }) => cell(line, survival)));
-  const why = line.why === null ? [] : wrap(`because ${line.why}`, PAGE_WIDTH - MARK_WIDTH - GAP);
+function rowLines(row: Line, survival: Survival, paint: Paint): string[] {
+  const mark = row.isSurvived ? paint.green('✓') : paint.red('✗');
+  const lines = formatCells(COLUMNS.map(({ cell }) => cell(row, survival)));
+  const why = row.why === null ? [] : wrap(`because ${row.why}`, PAGE_WIDTH - MARK_WIDTH - GAP);
   return [
-    ...rows.map((text, place) => `${place === 0 ? mark : ' '} ${text}`),
+    ...lines.map((text, index) => `${index === 0 ? mark : ' '} ${text}`),
     ...why.map((text) => `    ${paint.dim(text)}`),
   ];
 }
 
 const LABEL_WIDTH = 18;
 
-function notes(survival: Survival): (readonly [string, string])[] {
+function footnotes(survival: Survival): (readonly [string, string])[] {
   const { ground } = survival;
   const { boxes } = ground.deployment;
   const isAssumed = ground.names.size === 0;
   const machines = [...boxes.values()]
     .map((nodes) => `${isAssumed ? '' : `${machineName(ground, nodes)}: `}${nodes.join(' + ')}`)
     .join(' · ');
-  const better = betterText(survival);
+  const suggestion = betterText(survival);
   return [
-    ...(better === null ? [] : [['to survive more', better] as const]),
+    ...(suggestion === null ? [] : [['to survive more', suggestion] as const]),
     [
       isAssumed ? 'machines' : 'boxes',
       `${machines}${isAssumed ? ' (assumed: x-sentinelsim: { boxes: … } in the compose file says it otherwise)' : ''}`,
@@ -61,16 +61,16 @@ function survivalText(survival: Survival, name: string, paint: Paint): string {
     '',
     ...wrap(`It survives ${scoresText(survival)}: writes go on without your help.`, PAGE_WIDTH),
     '',
-    ...row(COLUMNS.map(({ title }) => title)).map((text) => `  ${paint.dim(text)}`),
-    ...survival.lines.flatMap((line) => lineText(line, survival, paint)),
+    ...formatCells(COLUMNS.map(({ title }) => title)).map((text) => `  ${paint.dim(text)}`),
+    ...survival.lines.flatMap((row) => rowLines(row, survival, paint)),
     '',
-    ...notes(survival).flatMap(([label, text]) =>
+    ...footnotes(survival).flatMap(([label, text]) =>
       labelled(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
     ),
   ].join('\n');
 }
 
-/** Of several masters each has a table, under its own name. */
+/** With several masters, each gets its own table under its name. */
 export function surviveText(survivals: readonly Survival[], paint: Paint): string {
   return survivals
     .map((survival) => {

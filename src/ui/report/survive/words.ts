@@ -1,4 +1,4 @@
-/** What a table of losses says, on a terminal and on a page. */
+/** The texts of the survival table, shared by the terminal and HTML reports. */
 
 import type { Range, SurvivalSummary } from '../../../analysis/survive/fates.ts';
 import type { Line } from '../../../analysis/survive/lines.ts';
@@ -6,19 +6,20 @@ import type { Score, Scores, Survival } from '../../../analysis/survive/survive.
 import { mastersOf } from '../../../simulation/run/groups.ts';
 import { between, count, list, roughly, thousands } from '../../../util/text/numbers.ts';
 
-/** What is said of a line, after what is lost. */
+/** A column of the survival table. */
 export interface Column {
   readonly title: string;
-  readonly cell: (line: Line, survival: Survival) => string;
+  readonly cell: (row: Line, survival: Survival) => string;
 }
 
-const MOST_NAMES = 6;
+const MAX_NAMES = 6;
 
 const timeText = ([from, to]: Range) => (roughly(from) === roughly(to) ? roughly(to) : between(from, to));
 
-const inRuns = (some: number, { runs }: SurvivalSummary) => `in ${thousands(some)} of ${count(runs, 'run')}`;
+const inRuns = (matching: number, { runs }: SurvivalSummary) =>
+  `in ${thousands(matching)} of ${count(runs, 'run')}`;
 
-function masterText({ fate, isMasterLost }: Line): string {
+function failoverText({ fate, isMasterLost }: Line): string {
   const { replaced, runs, failoverMs } = fate;
   if (failoverMs === null) return isMasterLost ? 'never' : 'not needed';
   return replaced === runs ? timeText(failoverMs) : `${inRuns(replaced, fate)}: ${timeText(failoverMs)}`;
@@ -26,14 +27,14 @@ function masterText({ fate, isMasterLost }: Line): string {
 
 const UNTIL_BACK = 'until it is back';
 
-function pauseText({ fate }: Line): string {
+function downtimeText({ fate }: Line): string {
   const { stopped, runs, withoutWritesMs } = fate;
   if (withoutWritesMs === null) return UNTIL_BACK;
   const usual = withoutWritesMs[1] === 0 ? '–' : timeText(withoutWritesMs);
   return stopped === 0 ? usual : `${UNTIL_BACK} ${inRuns(stopped, { ...fate, runs })}, else ${usual}`;
 }
 
-function lostText({ fate }: Line, { hasDumps }: Survival): string {
+function lostWritesText({ fate }: Line, { hasDumps }: Survival): string {
   const { emptied, inVain, runs, lostWrites } = fate;
   const all = hasDumps ? 'all that is in no dump' : 'all data';
   if (emptied > 0) return emptied === runs ? all : `${all}, ${inRuns(emptied, fate)}`;
@@ -43,23 +44,23 @@ function lostText({ fate }: Line, { hasDumps }: Survival): string {
   return from === to ? thousands(to) : `${thousands(from)} to ${thousands(to)}`;
 }
 
-function actText({ fate, isSurvived }: Line, { hasDumps }: Survival): string {
+function recoveryText({ fate, isSurvived }: Line, { hasDumps }: Survival): string {
   if (isSurvived) return 'nothing';
   if (fate.emptied > 0 && !hasDumps) return 'restore a backup';
   return fate.stuck > 0 ? 'mend it by hand' : 'bring it back';
 }
 
 export function whatText({ what }: Line): string {
-  const more = what.length - MOST_NAMES;
-  const names = more > 1 ? [...what.slice(0, MOST_NAMES), `${more} more like these`] : what;
+  const more = what.length - MAX_NAMES;
+  const names = more > 1 ? [...what.slice(0, MAX_NAMES), `${more} more like these`] : what;
   return names.join('; ');
 }
 
 export const FIGURES: readonly Column[] = [
-  { title: 'new master in', cell: masterText },
-  { title: 'no writes for', cell: pauseText },
-  { title: 'lost writes', cell: lostText },
-  { title: 'you have to', cell: actText },
+  { title: 'new master in', cell: failoverText },
+  { title: 'no writes for', cell: downtimeText },
+  { title: 'lost writes', cell: lostWritesText },
+  { title: 'you have to', cell: recoveryText },
 ];
 
 const scoreText = ({ survived, all }: Score, what: string) =>
@@ -72,15 +73,18 @@ export function scoresText({ one, two }: Scores): string {
   return list(scores);
 }
 
-/** What it is good for: numbers of losses that end writes, as more machines can be lost in more ways. */
+/**
+ * Describes the benefit of a change. It counts fatal failures rather than survived ones, because adding
+ * machines adds possible failures.
+ */
 function changeText(before: Scores, after: Scores): string {
-  const failed = ({ survived, all }: Score) => all - survived;
-  const isAboutOne = failed(after.one) < failed(before.one);
-  const [old, now] = isAboutOne ? [before.one, after.one] : [before.two, after.two];
-  const what = isAboutOne ? 'loss of one' : 'loss of two at once';
-  if (failed(now) === 0) return `every ${what} is then survived`;
-  const many = isAboutOne ? 'losses of one' : 'losses of two at once';
-  return `${thousands(failed(now))} ${failed(now) === 1 ? what : many} ${failed(now) === 1 ? 'is' : 'are'} then not survived, instead of ${thousands(failed(old))}`;
+  const fatalCount = ({ survived, all }: Score) => all - survived;
+  const improvesSingle = fatalCount(after.one) < fatalCount(before.one);
+  const [old, now] = improvesSingle ? [before.one, after.one] : [before.two, after.two];
+  const singular = improvesSingle ? 'loss of one' : 'loss of two at once';
+  if (fatalCount(now) === 0) return `every ${singular} is then survived`;
+  const plural = improvesSingle ? 'losses of one' : 'losses of two at once';
+  return `${thousands(fatalCount(now))} ${fatalCount(now) === 1 ? singular : plural} ${fatalCount(now) === 1 ? 'is' : 'are'} then not survived, instead of ${thousands(fatalCount(old))}`;
 }
 
 export function membersText({ ground }: Survival): string {
@@ -93,7 +97,7 @@ export function membersText({ ground }: Survival): string {
   ]);
 }
 
-/** What would let it survive more; null: it survives everything that was tried. */
+/** Describes the suggested change. Null if the cluster survives every simulated failure. */
 export function betterText(survival: Survival): string | null {
   const { change, lines } = survival;
   if (lines.every(({ isSurvived }) => isSurvived)) return null;

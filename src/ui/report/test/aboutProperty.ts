@@ -1,4 +1,4 @@
-/** Everything that is to be known about a law, for whoever asks for it by name. */
+/** The full description of one protocol property, shown when the user asks for it by name. */
 
 import { ARENAS } from '../../../../properties/arena.ts';
 import type { Property } from '../../../../properties/property.ts';
@@ -6,7 +6,7 @@ import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 22;
 
-/** A few lines of plain text: what the law says, where it is judged, its limit, and what it rests on. */
+/** A few lines of plain text: the property's statement, precondition, time limit, assumptions and rules. */
 export function aboutProperty(property: Property): string {
   const { name, statement, arena, assumptions, parameters, formula, witness, rules, counterexample } =
     property;
@@ -24,9 +24,9 @@ export function aboutProperty(property: Property): string {
     ['takes for granted', assumptions.join('; ')],
     ['rules', rules.join(', ')],
   ];
-  const told = rows.filter(([, text]) => text !== undefined && text !== '');
-  const lines = told.flatMap(([what, text]) =>
-    labelled(what, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+  const filledRows = rows.filter(([, text]) => text !== undefined && text !== '');
+  const lines = filledRows.flatMap(([label, text]) =>
+    labelled(label, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
   );
   return [name, '', ...wrap(statement, PAGE_WIDTH), '', ...lines, ''].join('\n');
 }

@@ -1,4 +1,7 @@
-/** What `sentinelsim test` answers about a deployment: a sentence, a table, the runs to look at. */
+/**
+ * The terminal report of `sentinelsim test` for the built-in checks: a summary, a table, and the runs to
+ * replay.
+ */
 
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
 import type { Law, SearchPlan } from '../../../analysis/test/plan.ts';
@@ -13,21 +16,23 @@ import { counterexampleLines } from './counterexampleBlock.ts';
 import { measuredText } from './rankedText.ts';
 import { paceText } from './testReport.ts';
 
-/** How an answer reads in the table. */
-interface Words {
+/** How a check is shown in the table. */
+interface CheckDisplay {
   readonly label: string;
-  /** Its figure; null: the answer is a yes or a no. */
+  /** Formats the measured value. Null for a pass/fail check. */
   readonly show: ((value: number) => string) | null;
-  /** What stands there instead when there is none of it, as there should be; null: it is a wait like others. */
+  /**
+   * The label to show instead when the value is zero, as it should be. Null if a non-zero value is normal.
+   */
   readonly none: string | null;
 }
 
-const time = (ms: number) => (ms === 0 ? '0 s' : span(ms));
+const formatTime = (ms: number) => (ms === 0 ? '0 s' : span(ms));
 
-const WORDS: Readonly<Record<string, Words>> = {
-  'takes-over': { label: 'another takes over, writes wait for', show: time, none: null },
+const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
+  'takes-over': { label: 'another takes over, writes wait for', show: formatTime, none: null },
   'writes-go-on': { label: 'writes go on with any one node down', show: null, none: null },
-  'comes-back': { label: 'all replicas are back in sync after', show: time, none: null },
+  'comes-back': { label: 'all replicas are back in sync after', show: formatTime, none: null },
   'lost-writes': {
     label: 'acknowledged writes are lost',
     show: thousands,
@@ -35,23 +40,23 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   'second-master': {
     label: 'a second master takes writes for',
-    show: time,
+    show: formatTime,
     none: 'never do two masters take writes',
   },
 };
 
-function wordsOf({ name, requirement }: Law): Words {
-  if (requirement === null) return WORDS[name]!;
-  const show = (value: number) => measuredText(requirement.expectation, value);
-  return { label: name, show, none: null };
+function displayOf({ name, requirement }: Law): CheckDisplay {
+  if (requirement === null) return CHECK_DISPLAYS[name]!;
+  const format = (value: number) => measuredText(requirement.expectation, value);
+  return { label: name, show: format, none: null };
 }
 
 const LABEL_WIDTH = 36;
 const FIGURE_WIDTH = 12;
 const MARGIN = 11;
 
-/** `redis-master crashes, back in 30 s`. */
-function mishap(timeline: readonly TimelineEntry[]): string {
+/** Summarizes a timeline, e.g. `redis-master crashes, back in 30 s`. */
+function describeTimeline(timeline: readonly TimelineEntry[]): string {
   const [first, second] = timeline;
   if (first === undefined) return 'nothing fails';
   if (timeline.length > 2) return count(timeline.length, 'fault');
@@ -60,31 +65,31 @@ function mishap(timeline: readonly TimelineEntry[]): string {
   return `${mishapWords(first)}, back in ${setting((second.atUs - first.atUs) / 1000)}`;
 }
 
-function whenOf({ counterexample }: Finding): string {
-  return counterexample === null ? '' : mishap(counterexample.prepared.scenario.timeline);
+function worstFaultText({ counterexample }: Finding): string {
+  return counterexample === null ? '' : describeTimeline(counterexample.prepared.scenario.timeline);
 }
 
-function isBad({ law, verdict, worst }: Finding): boolean {
-  return verdict === 'held' && wordsOf(law).none !== null && (worst?.value ?? 0) > 0;
+function isWarning({ law, verdict, worst }: Finding): boolean {
+  return verdict === 'held' && displayOf(law).none !== null && (worst?.value ?? 0) > 0;
 }
 
-/** Broken promises first, then what is lost. */
-function weight(finding: Finding): number {
-  return finding.verdict === 'falsified' ? 0 : isBad(finding) ? 1 : 2;
+/** The sort order of rows: failed checks, then warnings such as lost writes, then the rest. */
+function sortRank(finding: Finding): number {
+  return finding.verdict === 'falsified' ? 0 : isWarning(finding) ? 1 : 2;
 }
 
 function rowLines(finding: Finding, paint: Paint): string[] {
   const { law, verdict, worst, median } = finding;
-  const { label, show, none } = wordsOf(law);
-  const text = none === null || isBad(finding) ? label : none;
+  const { label, show, none } = displayOf(law);
+  const text = none === null || isWarning(finding) ? label : none;
   const mark =
-    verdict === 'falsified' ? paint.red('✗') : isBad(finding) ? paint.yellow('!') : paint.green('✓');
+    verdict === 'falsified' ? paint.red('✗') : isWarning(finding) ? paint.yellow('!') : paint.green('✓');
   const figures = [median, worst].map((each) =>
     show === null || each === null || text === none ? '' : show(each.value),
   );
   const cells = figures.map((text) => text.padStart(FIGURE_WIDTH)).join('');
   const indent = 2 + LABEL_WIDTH + 2 * FIGURE_WIDTH + 3;
-  const when = wrap(whenOf(finding), PAGE_WIDTH - indent);
+  const when = wrap(worstFaultText(finding), PAGE_WIDTH - indent);
   const [head = '', ...rest] = when;
   return [
     `${mark} ${text.padEnd(LABEL_WIDTH)}${cells}   ${head}`.trimEnd(),
@@ -92,21 +97,21 @@ function rowLines(finding: Finding, paint: Paint): string[] {
   ];
 }
 
-function capitalised(text: string): string {
+function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The first promise that is broken, or what surviving costs. */
-function sentence({ findings, runs }: Search): string {
+/** The summary sentence: the first failed check, or else the worst downtime and write loss. */
+function summarySentence({ findings, runs }: Search): string {
   if (runs === 0) return 'No run was made.';
-  const broken = findings.find(({ verdict }) => verdict === 'falsified');
-  if (broken !== undefined) {
-    const [first] = broken.counterexample!.prepared.scenario.timeline;
+  const failed = findings.find(({ verdict }) => verdict === 'falsified');
+  if (failed !== undefined) {
+    const [first] = failed.counterexample!.prepared.scenario.timeline;
     const when = first === undefined ? '' : ` when ${mishapWords(first)}`;
-    const violation = broken.counterexample!.violation ?? '';
-    // `nobody takes over: no write is taken ...`
-    const what = broken.law.requirement === null ? violation : `${broken.law.name} is not kept: ${violation}`;
-    return `${capitalised(what.replace(/:|$/, `${when}$&`))}.`;
+    const violation = failed.counterexample!.violation ?? '';
+    // The text looks like `nobody takes over: no write is taken ...`; the fault is inserted before the colon.
+    const what = failed.law.requirement === null ? violation : `${failed.law.name} is not kept: ${violation}`;
+    return `${capitalize(what.replace(/:|$/, `${when}$&`))}.`;
   }
   const worst = (name: string) => findings.find(({ law }) => law.name === name)?.worst?.value ?? 0;
   const [waitMs, lost] = [worst('takes-over'), worst('lost-writes')];
@@ -115,20 +120,24 @@ function sentence({ findings, runs }: Search): string {
   return `It survives every fault that was tried: ${waits}, ${losses}.`;
 }
 
-const SINGLE_FAULTS =
+const SINGLE_FAULTS_TEXT =
   'every node crashes, hangs, is cut off, loses power and is shut down, for long and for short, one at a time; every master is told to fail over';
-const APPLICATIONS = 'applications write 10 times a second, one of them beside each master';
+const CLIENTS_TEXT = 'applications write 10 times a second, one of them beside each master';
 
-function testedText({ runs }: Search, { space, seed }: SearchPlan): string {
-  const isPlain = space.kind === 'around' && space.kinds.length === 0;
+function methodText({ runs }: Search, { space, seed }: SearchPlan): string {
+  const hasNoAddedFaults = space.kind === 'around' && space.kinds.length === 0;
   const faults =
-    space.kind === 'single' ? SINGLE_FAULTS : isPlain ? 'the scenario as it is' : 'random faults';
-  const writes = space.kind !== 'clusters' && space.base.isDeployment ? `; ${APPLICATIONS}` : '';
+    space.kind === 'single'
+      ? SINGLE_FAULTS_TEXT
+      : hasNoAddedFaults
+        ? 'the scenario as it is'
+        : 'random faults';
+  const writes = space.kind !== 'clusters' && space.base.isDeployment ? `; ${CLIENTS_TEXT}` : '';
   const seeds = runs < 2 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
   return `${faults}${writes}; ${count(runs, 'run')}, ${seeds}`;
 }
 
-/** The whole report; its last line is a command. */
+/** The whole report. Its last line is a command. */
 export function answersText(
   search: Search,
   saved: readonly SavedCounterexample[],
@@ -137,16 +146,16 @@ export function answersText(
 ): string {
   const name = plan.space.kind === 'clusters' ? '' : plan.space.base.scenario.name;
   const rows = search.findings.filter(({ verdict }) => verdict !== 'not tested');
-  rows.sort((a, b) => weight(a) - weight(b));
-  const isFirst = ({ file }: SavedCounterexample, place: number) =>
-    file === null || saved.findIndex((each) => each.file === file) === place;
+  rows.sort((a, b) => sortRank(a) - sortRank(b));
+  const isFirst = ({ file }: SavedCounterexample, index: number) =>
+    file === null || saved.findIndex((each) => each.file === file) === index;
   const runs = saved.filter(isFirst);
   const falsified = runs.filter(({ finding }) => finding.verdict === 'falsified');
   const worst = runs.filter((each) => !falsified.includes(each));
   const title = `${name}   `;
   const [first = '', ...more] = labelled(
     title,
-    wrap(sentence(search), PAGE_WIDTH - title.length),
+    wrap(summarySentence(search), PAGE_WIDTH - title.length),
     title.length,
   );
   const columns = ['median', 'worst'].map((word) => word.padStart(FIGURE_WIDTH)).join('');
@@ -157,7 +166,7 @@ export function answersText(
     paint.dim(`${' '.repeat(2 + LABEL_WIDTH)}${columns}   the worst when`),
     ...rows.flatMap((finding) => rowLines(finding, paint)),
     '',
-    ...labelled('tested', wrap(testedText(search, plan), PAGE_WIDTH - MARGIN), MARGIN),
+    ...labelled('tested', wrap(methodText(search, plan), PAGE_WIDTH - MARGIN), MARGIN),
     ...labelled('speed', [paceText(search)], MARGIN),
     ...labelled(
       'the worst',

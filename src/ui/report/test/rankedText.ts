@@ -1,3 +1,4 @@
+/** Formats the measured values and percentiles of requirements. */
 import type { Finding } from '../../../analysis/test/search.ts';
 import type { Expectation } from '../../../domain/scenario/scenario.ts';
 import { limitOf } from '../../../experiment/requirements/requirements.ts';
@@ -7,14 +8,14 @@ function isTime({ kind }: Expectation): boolean {
   return kind === 'downtime' || kind === 'failover';
 }
 
-/** What a limit was held against, in its unit. */
+/** Formats a measured value in the unit of its requirement. */
 export function measuredText(expectation: Expectation, value: number): string {
   if (!Number.isFinite(value)) return 'none in time';
   if (!isTime(expectation)) return thousands(value);
   return value === 0 ? '0 s' : span(value);
 }
 
-/** What a percentile came to, in the unit of its requirement. */
+/** Formats the value at a requirement's percentile, with the limit. Empty for other checks. */
 export function rankedText({ law, ranked }: Finding): string {
   if (ranked === null || law.requirement === null) return '';
   const { expectation, percentile } = law.requirement;

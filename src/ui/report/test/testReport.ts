@@ -1,4 +1,4 @@
-/** What `sentinelsim test` prints for a person. */
+/** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
 import type { Finding, Search } from '../../../analysis/test/search.ts';
@@ -14,19 +14,19 @@ const NAME_WIDTH = 33;
 const RUNS_WIDTH = 12;
 const LABEL_WIDTH = 11;
 
-function colourOf(verdict: Finding['verdict'], paint: Paint): (text: string) => string {
+function colorOf(verdict: Finding['verdict'], paint: Paint): (text: string) => string {
   if (verdict === 'held') return paint.green;
   return verdict === 'falsified' ? paint.red : paint.dim;
 }
 
-/** Runs that {@link detail} names. */
+/** The indexes of the runs that {@link detailTexts} mentions. */
 export function namedRuns({ tally, ranked, worst, law }: Finding): number[] {
   const atWorst = law.requirement === null ? null : worst;
   return [tally.first, tally.tightest, ranked ?? atWorst].flatMap((each) => each?.index ?? []);
 }
 
-/** Numbers beside the name of a law. */
-function detail({ tally, ranked, ...finding }: Finding, seed: number): readonly string[] {
+/** The statistics shown next to the name of a check. */
+function detailTexts({ tally, ranked, ...finding }: Finding, seed: number): readonly string[] {
   const { violations, first, tightest } = tally;
   const parts: string[] = [];
   if (violations > 0) parts.push(`broken in ${thousands(violations)}, first by seed ${seed + first!.index}`);
@@ -50,8 +50,8 @@ function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
   const runs = verdict === 'not tested' ? 'no run' : count(tally.witnesses, 'run');
   const figures = `${runs.padStart(RUNS_WIDTH)}   `;
   const indent = 2 + NAME_WIDTH + figures.length;
-  const [head = '', ...rest] = wrapPieces(detail(finding, seed), PAGE_WIDTH - indent);
-  const mark = colourOf(verdict, paint)(MARKS[verdict]);
+  const [head = '', ...rest] = wrapPieces(detailTexts(finding, seed), PAGE_WIDTH - indent);
+  const mark = colorOf(verdict, paint)(MARKS[verdict]);
   const names = wrap(law.name, law.name.length < NAME_WIDTH ? NAME_WIDTH : PAGE_WIDTH - 2);
   const lines = [...names.slice(0, -1)];
   const last = names.at(-1)!;
@@ -71,41 +71,45 @@ function tableLines({ findings }: Search, seed: number, paint: Paint): string[] 
 }
 
 export interface ReportContext {
-  /** What was searched: a path, or what stands for it. */
+  /** The tested path, or a placeholder if there is none. */
   readonly target: string;
-  /** Such as `200 runs with random faults`. */
+  /** Description of the search, e.g. `200 runs with random faults`. */
   readonly about: string;
   readonly seed: number;
-  /** Words of the command that goes on where this search ended. */
+  /** The command line that continues where this search ended. */
   readonly next: readonly string[];
-  /** Laws that people expect and Sentinel does not hold, which were not asked for. */
+  /**
+   * Properties that were not requested, and that users often expect although a real Sentinel violates them.
+   */
   readonly unasked: readonly string[];
 }
 
-/** Runs a second and core, over the wall-clock time of the runs alone. */
+/** Reports runs per second and core, based on the wall-clock time without shrinking. */
 export function paceText(search: Search): string {
   const { runs, runsMs, shrinkingMs, simulatedMs, processes, findings } = search;
-  const pace = runs / (runsMs / 1000) / processes;
-  const rounded = pace < 10 ? pace.toFixed(1) : thousands(Math.round(pace));
+  const runsPerSecond = runs / (runsMs / 1000) / processes;
+  const rounded = runsPerSecond < 10 ? runsPerSecond.toFixed(1) : thousands(Math.round(runsPerSecond));
   const length = runs === 0 ? '' : ` of ${thousands(Math.round(simulatedMs / runs / 1000))} s`;
   const hasShrunk = findings.some(({ counterexample }) => counterexample !== null);
   const shrinking = hasShrunk ? ` · shrinking ${span(shrinkingMs)}` : '';
   return `${rounded} runs${length} a second and core (${count(processes, 'core')}) · ${span(runsMs)} in all${shrinking}`;
 }
 
-function sumText(findings: readonly Finding[]): string {
-  const number = (verdict: Finding['verdict']) => findings.filter((each) => each.verdict === verdict).length;
-  const untested = number('not tested');
+function verdictCountsText(findings: readonly Finding[]): string {
+  const countOf = (verdict: Finding['verdict']) => findings.filter((each) => each.verdict === verdict).length;
+  const untested = countOf('not tested');
   return [
-    ...(number('held') === 0 ? [] : [`${number('held')} held`]),
-    ...(number('falsified') === 0 ? [] : [`${number('falsified')} falsified`]),
+    ...(countOf('held') === 0 ? [] : [`${countOf('held')} held`]),
+    ...(countOf('falsified') === 0 ? [] : [`${countOf('falsified')} falsified`]),
     ...(untested === 0
       ? []
       : [`${untested} not put to the test: that takes more runs (--runs, --time), or other faults`]),
   ].join(' · ');
 }
 
-/** The whole report. Its last line is a command: the one that replays the last counterexample, or that goes on. */
+/**
+ * The whole report. Its last line is a command that replays the last counterexample or continues the search.
+ */
 export function searchText(
   search: Search,
   saved: readonly SavedCounterexample[],
@@ -125,7 +129,7 @@ export function searchText(
     '',
     ...tableLines(search, seed, paint),
     '',
-    ...block('result', sumText(search.findings)),
+    ...block('result', verdictCountsText(search.findings)),
     ...(unasked.length === 0
       ? []
       : block(

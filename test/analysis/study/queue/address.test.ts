@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readAddress } from '../../../../src/analysis/study/queue/address.ts';
 
-describe('the address of a queue', () => {
+describe('queue address', () => {
   test.each([
     ['redis://host', { host: 'host', port: 6379, db: 0 }],
     ['redis://:p%40ss@host:7000/3', { host: 'host', port: 7000, password: 'p@ss', db: 3 }],
@@ -18,13 +18,13 @@ describe('the address of a queue', () => {
         db: 2,
       },
     ],
-  ])('%s', (text, connection) => expect(readAddress(text)!.connection).toMatchObject(connection));
+  ])('parses %s', (text, connection) => expect(readAddress(text)!.connection).toMatchObject(connection));
 
   test.each(['host:6379', 'http://host', 'redis://a,b', 'redis://host/name', 'sentinel://a,b', 'redis://'])(
-    '%s is none',
+    'rejects %s',
     (text) => expect(readAddress(text)).toBeNull(),
   );
 
-  test('is told without its password', () =>
+  test('is displayed without credentials', () =>
     expect(readAddress('sentinel://anna:secret@a,b/mymaster')!.text).toBe('sentinel://a,b/mymaster'));
 });

@@ -1,4 +1,4 @@
-/** Real servers and Sentinels for the queue of a test. */
+/** Starts real Redis servers and Sentinels for the queue tests. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
@@ -11,9 +11,9 @@ export const hasRedis = PROGRAMS.every((program) => spawnSync(program, ['--versi
 
 const started: ChildProcess[] = [];
 
-/** It ends with the test. */
-export function start(command: string, words: readonly string[]): ChildProcess {
-  const child = spawn(command, words, { stdio: 'ignore' });
+/** Starts a process that {@link killAll} ends after the test. */
+export function start(command: string, args: readonly string[]): ChildProcess {
+  const child = spawn(command, args, { stdio: 'ignore' });
   started.push(child);
   return child;
 }
@@ -22,9 +22,9 @@ export async function endAll(): Promise<void> {
   const running = started
     .splice(0)
     .filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
-  const ended = running.map((child) => new Promise((resolve) => child.once('exit', resolve)));
+  const exits = running.map((child) => new Promise((resolve) => child.once('exit', resolve)));
   for (const child of running) child.kill('SIGKILL');
-  await Promise.all(ended);
+  await Promise.all(exits);
 }
 
 async function freePort(): Promise<number> {
@@ -40,7 +40,7 @@ export interface Server {
   readonly child: ChildProcess;
 }
 
-/** `lines` of its configuration file, which Sentinel rewrites. */
+/** Starts a server with `lines` in its config file. A real file is needed because Sentinel rewrites it. */
 export async function startServer(program: string, lines: readonly string[]): Promise<Server> {
   const port = await freePort();
   const folder = join(temporaryFolder(), 'data');

@@ -1,51 +1,53 @@
-/** Answers of studies as data: any number of variants, with figures that follow from their place. */
+/** Study results for tests: any number of variants, with figures derived from their index. */
 import type { Answer, Estimate, VariantAnswer, YearFigures } from '../../../../src/analysis/study/answer.ts';
 import { FIGURE_WORDS } from '../../../../src/analysis/study/answerOf.ts';
 import type { YearFigure } from '../../../../src/experiment/runner/outcome.ts';
 
-const around = (value: number): Estimate => ({ value, low: 0.9 * value, high: 1.1 * value });
+const estimateAround = (value: number): Estimate => ({ value, low: 0.9 * value, high: 1.1 * value });
 
 const yearOf = (figures: Readonly<Record<YearFigure, number>>): YearFigures =>
-  Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, around(value)])) as YearFigures;
+  Object.fromEntries(
+    Object.entries(figures).map(([name, value]) => [name, estimateAround(value)]),
+  ) as YearFigures;
 
-/** Each waits longer than the one before, and replaces fewer masters for nothing. */
-export function variantAt(place: number, outageMs: number): VariantAnswer {
+/** A higher index gives fewer false failovers. Variant 0 is recommended, and variant 1 is current. */
+export function variantAt(index: number, outageMs: number): VariantAnswer {
   const year = yearOf({
     withoutWrites: 61_000 + outageMs,
-    needless: 24 / (place + 1),
-    lost: 100 + place,
+    needless: 24 / (index + 1),
+    lost: 100 + index,
     twoMasters: 8000,
     withoutReplicas: 5000,
   });
   const ms = Array.from({ length: 201 }, (_, rank) => outageMs * (0.9 + rank / 1000));
   return {
-    name: `wait ${place}`,
-    settings: [{ name: 'wait', value: String(place), text: `${place}` }],
-    isCurrent: place === 1,
-    isRecommended: place === 0,
+    name: `wait ${index}`,
+    settings: [{ name: 'wait', value: String(index), text: `${index}` }],
+    isCurrent: index === 1,
+    isRecommended: index === 0,
     runs: 500,
     year,
     price: year.withoutWrites,
     difference:
-      place === 0
+      index === 0
         ? null
         : yearOf({
             withoutWrites: outageMs,
-            needless: 24 / (place + 1) - 24,
-            lost: place,
+            needless: 24 / (index + 1) - 24,
+            lost: index,
             twoMasters: 0,
             withoutReplicas: 0,
           }),
     shares: [{ fault: 'stall', runs: 500, year }],
-    crash: { runs: 400, ms, median: around(ms[100]!), p99: around(ms[199]!) },
+    crash: { runs: 400, ms, median: estimateAround(ms[100]!), p99: estimateAround(ms[199]!) },
     requirements: [],
     worst: {
-      file: `found/worst-${place}.yaml`,
-      seed: 7 + place,
-      command: `sentinelsim run found/worst-${place}.yaml --seed ${7 + place}`,
+      file: `found/worst-${index}.yaml`,
+      seed: 7 + index,
+      command: `sentinelsim run found/worst-${index}.yaml --seed ${7 + index}`,
       fault: 'stall',
-      happened: `redis-master hangs for ${place + 3} s`,
-      cost: `no writes for ${place + 9} s`,
+      happened: `redis-master hangs for ${index + 3} s`,
+      cost: `no writes for ${index + 9} s`,
       figures: { withoutWrites: 9000, needless: 1, lost: 0, twoMasters: 0, withoutReplicas: 0 },
     },
     stuck: 0,
@@ -53,7 +55,7 @@ export function variantAt(place: number, outageMs: number): VariantAnswer {
   };
 }
 
-export function answerWith(variants: readonly VariantAnswer[], more: Partial<Answer> = {}): Answer {
+export function answerWith(variants: readonly VariantAnswer[], overrides: Partial<Answer> = {}): Answer {
   return {
     schema: 'sentinelsim/study/1',
     source: 'sentinelsim 0.1.0',
@@ -86,6 +88,6 @@ export function answerWith(variants: readonly VariantAnswer[], more: Partial<Ans
     runs: 500 * variants.length,
     seed: 1,
     command: 'sentinelsim explore shop --vary wait=0,1',
-    ...more,
+    ...overrides,
   };
 }

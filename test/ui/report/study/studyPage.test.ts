@@ -6,7 +6,7 @@ import { answerWith, variantAt } from './answers.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
 
-/** What people read: without the style sheet and the tags. */
+/** The visible text of a page, without the style sheet and tags. */
 function textOf(page: string): string {
   return page
     .replace(/<style>.*<\/style>/s, '')
@@ -15,17 +15,17 @@ function textOf(page: string): string {
     .replace(/\s+/g, ' ');
 }
 
-/** All numbers that place something in a picture. */
-function placesIn(page: string): number[] {
-  const places = page.matchAll(/ (?:x|y|x1|x2|y1|y2|cx|cy|width|height)="([^"]*)"/g);
-  const ways = [...page.matchAll(/ d="([^"]*)"/g)].flatMap(([, way]) => way!.match(/[^MLHV ]+/g)!);
-  return [...[...places].map(([, value]) => value!), ...ways].map(Number);
+/** All SVG coordinates and sizes on a page. */
+function coordinatesIn(page: string): number[] {
+  const attributes = page.matchAll(/ (?:x|y|x1|x2|y1|y2|cx|cy|width|height)="([^"]*)"/g);
+  const pathNumbers = [...page.matchAll(/ d="([^"]*)"/g)].flatMap(([, path]) => path!.match(/[^MLHV ]+/g)!);
+  return [...[...attributes].map(([, value]) => value!), ...pathNumbers].map(Number);
 }
 
-const crashed = (count: number, outageMs = (place: number) => 2000 * (place + 1)) =>
-  Array.from({ length: count }, (_, place) => variantAt(place, outageMs(place)));
+const createVariants = (count: number, outageMs = (index: number) => 2000 * (index + 1)) =>
+  Array.from({ length: count }, (_, index) => variantAt(index, outageMs(index)));
 
-const WITHIN = {
+const DOWNTIME_REQUIREMENT = {
   text: 'p99 downtime within 10s',
   about: 'after the master dies',
   limit: 10_000,
@@ -35,35 +35,35 @@ const WITHIN = {
 } as const;
 
 const CASES: Readonly<Record<string, Answer>> = {
-  'one variant': answerWith(crashed(1)),
-  'two variants': answerWith(crashed(2)),
-  '24 variants': answerWith(crashed(24)),
-  'outages of 2 s and of 5 h': answerWith(crashed(4, (place) => 2000 * 20 ** place)),
-  'no crash among the faults': answerWith(crashed(3).map((variant) => ({ ...variant, crash: null }))),
+  'one variant': answerWith(createVariants(1)),
+  'two variants': answerWith(createVariants(2)),
+  '24 variants': answerWith(createVariants(24)),
+  'outages of 2 s and of 5 h': answerWith(createVariants(4, (index) => 2000 * 20 ** index)),
+  'no crash among the faults': answerWith(createVariants(3).map((variant) => ({ ...variant, crash: null }))),
   'two deployments': answerWith(
-    crashed(2).map((variant) => ({ ...variant, settings: [], isCurrent: true })),
+    createVariants(2).map((variant) => ({ ...variant, settings: [], isCurrent: true })),
     { reference: 'wait 1' },
   ),
   'no variant that meets the requirement': answerWith(
-    crashed(2).map((variant) => ({
+    createVariants(2).map((variant) => ({
       ...variant,
       isRecommended: false,
-      requirements: [{ text: WITHIN.text, verdict: 'missed', observed: variant.crash!.p99 }],
+      requirements: [{ text: DOWNTIME_REQUIREMENT.text, verdict: 'missed', observed: variant.crash!.p99 }],
     })),
-    { requirements: [WITHIN] },
+    { requirements: [DOWNTIME_REQUIREMENT] },
   ),
   'a study that has just begun': answerWith(
-    crashed(2).map((variant) => ({
+    createVariants(2).map((variant) => ({
       ...variant,
-      requirements: [{ text: WITHIN.text, verdict: 'open', observed: null }],
+      requirements: [{ text: DOWNTIME_REQUIREMENT.text, verdict: 'open', observed: null }],
     })),
-    { requirements: [WITHIN], end: 'underway', recommended: null },
+    { requirements: [DOWNTIME_REQUIREMENT], end: 'underway', recommended: null },
   ),
 };
 
-describe('the page of a study', () => {
+describe('study page', () => {
   test.each(Object.entries(CASES))(
-    '%s: tells every figure, and draws nothing beside the picture',
+    '%s: shows every figure, and draws nothing outside the chart',
     (_, answer) => {
       const page = studyPage(answer);
       const text = textOf(page);
@@ -77,33 +77,33 @@ describe('the page of a study', () => {
       for (const sentence of [...answer.sentences, ...answer.assumptions, answer.question, answer.command])
         expect(text).toContain(sentence);
       for (const { about, source } of answer.faults)
-        for (const told of [about, source]) expect(text).toContain(told);
+        for (const expected of [about, source]) expect(text).toContain(expected);
       expect(text).not.toMatch(/undefined|NaN|Infinity|\[object/);
-      for (const place of placesIn(page)) {
-        expect(place).toBeGreaterThanOrEqual(-1);
-        expect(place).toBeLessThanOrEqual(801);
+      for (const index of coordinatesIn(page)) {
+        expect(index).toBeGreaterThanOrEqual(-1);
+        expect(index).toBeLessThanOrEqual(801);
       }
     },
   );
 
-  test('what never happened has an upper bound, never a bare zero', () => {
-    const [variant] = crashed(1);
+  test('an unobserved event shows an upper bound instead of zero', () => {
+    const [variant] = createVariants(1);
     const rare = { ...variant!, year: { ...variant!.year, needless: { value: 0, low: 0, high: 0.3 } } };
     expect(textOf(studyPage(answerWith([rare])))).toContain('< 0.3');
   });
 
-  test('a cluster that was emptied, or did not come back by itself, has a column for it', () => {
-    const [first, second] = crashed(2);
+  test('total data loss and manual recovery get columns only if they occurred', () => {
+    const [first, second] = createVariants(2);
     const emptied = { value: 0.2, low: 0.1, high: 0.3 };
     const text = textOf(studyPage(answerWith([first!, { ...second!, emptied, stuck: 3 }])));
-    for (const told of ['all data gone', '0.2 ±0.1 times', 'mended by hand', '3of 500 runs'])
-      expect(text).toContain(told);
+    for (const expected of ['all data gone', '0.2 ±0.1 times', 'mended by hand', '3of 500 runs'])
+      expect(text).toContain(expected);
     expect(textOf(studyPage(answerWith([first!])))).not.toMatch(/all data gone|mended by hand/);
   });
 
-  test('names and sources are text, whatever stands in them', () => {
+  test('names and sources are HTML-escaped', () => {
     const hostile = `<img src=x onerror="alert('1')"> & co`;
-    const [variant] = crashed(1);
+    const [variant] = createVariants(1);
     const { faults, ...answer } = answerWith([{ ...variant!, name: hostile }], {
       question: hostile,
       deployment: hostile,
@@ -117,7 +117,7 @@ describe('the page of a study', () => {
     expect(textOf(page).split(hostile).length).toBeGreaterThan(8);
   });
 
-  test('it is one file: nothing is loaded, nothing runs, every link leads to a place in it', () => {
+  test('is self-contained: no external resources, no scripts, and only internal links', () => {
     const page = studyPage(CASES['two variants']!);
     expect(page).not.toMatch(/<(script|link|img|iframe|object)|\bsrc=|url\(|@import|https?:|\son\w+=/i);
     const links = [...page.matchAll(/href="#([^"]*)"/g)].map(([, id]) => id);
