@@ -1,16 +1,16 @@
-/** A deep copy of plain data that stays fast to work with. */
+/** A deep copy for plain data that preserves V8's hidden classes. */
 
 /**
- * Copies objects, arrays, Maps, Sets and primitive values; what is shared or cyclic stays so in the copy. Unlike
- * `structuredClone` it gives V8 objects of the same hidden classes as the literals that made the originals: code that has
- * run on clones of other classes stays a quarter slower for all later runs.
+ * Copies objects, arrays, Maps, Sets and primitives, preserving shared and cyclic references. Unlike
+ * `structuredClone`, it creates objects with the same V8 hidden classes as the original literals. Code that
+ * has run on clones with other hidden classes stays about 25 % slower for all later runs.
  */
 export function copyState<State>(state: State): State {
   return copyOf(state, new Map()) as State;
 }
 
-/** Records keyed by names have shapes of their own: not all of them are worth keeping. */
-const MOST_SHAPES = 1000;
+/** Limits the shape cache, because records keyed by names each have their own shape. */
+const MAX_SHAPES = 1000;
 
 type Copies = Map<object, object>;
 
@@ -24,7 +24,7 @@ function copyOf(value: unknown, copies: Copies): unknown {
   return copyObject(value as Record<string, unknown>, copies);
 }
 
-/** `slice` keeps the kind of the elements. */
+/** Uses `slice`, which preserves V8's elements kind. */
 function copyArray(array: readonly unknown[], copies: Copies): unknown[] {
   const copy = array.slice();
   copies.set(array, copy);
@@ -49,10 +49,13 @@ function copySet(set: ReadonlySet<unknown>, copies: Copies): Set<unknown> {
   return copy;
 }
 
-/** Keys in their order → an object of that shape as JSON. */
+/** Cache from an ordered key list to a JSON template of an object with those keys. */
 const shapes = new Map<string, string>();
 
-/** The parser of JSON makes objects as literals do; their values are filled in afterwards. */
+/**
+ * Creates the object with `JSON.parse`, which yields the same hidden class as a literal, then fills in the
+ * values.
+ */
 function copyObject(object: Record<string, unknown>, copies: Copies): Record<string, unknown> {
   const keys = Object.keys(object);
   const copy = JSON.parse(shapeOf(keys)) as Record<string, unknown>;
@@ -70,7 +73,7 @@ function shapeOf(keys: readonly string[]): string {
   let shape = shapes.get(name);
   if (shape === undefined) {
     shape = `{${keys.map((key) => `${JSON.stringify(key)}:0`).join()}}`;
-    if (shapes.size < MOST_SHAPES) shapes.set(name, shape);
+    if (shapes.size < MAX_SHAPES) shapes.set(name, shape);
   }
   return shape;
 }

@@ -1,4 +1,4 @@
-/** What the end of a process leaves behind: nothing of itself, and connections that its kernel closes. */
+/** Cleans up after a process ends: resets its state and closes its connections. */
 import type { End } from '../../models/network/connection.ts';
 import { closeEnd } from './transport/sending.ts';
 import type { Process, WorldState } from './worldState.ts';
@@ -19,7 +19,7 @@ export function endLife(target: Process, atUs: number): void {
   target.wakeQueuedUs = NEVER;
 }
 
-/** Its kernel closes every connection that it still has. */
+/** Closes every connection that the process still has open, as its kernel would. */
 export function closeAll(state: WorldState, process: number, atUs: number): void {
   for (const connection of state.connections) {
     const end = connection === null ? undefined : openEndOf(connection.ends, process);

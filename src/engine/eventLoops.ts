@@ -1,4 +1,7 @@
-/** The event loops of all processes: stimuli reach a process one at a time, and wait while it is busy or stopped. */
+/**
+ * The event loops of all processes. A process handles one stimulus (input, timer or signal) at a time;
+ * stimuli queue up while it is busy or stopped.
+ */
 import type { Message } from '../../models/commands.ts';
 import type {
   Behaviour,
@@ -29,9 +32,9 @@ export class EventLoops implements TransportListener {
   readonly host: WorldHost;
   private readonly world: WorldAccess;
   private readonly behaviours: readonly AnyBehaviour[];
-  /** Machine and port → the process that listens there when it is up. */
+  /** `machine * PORTS + port` → the process that listens there while it is up. */
   private readonly listeners = new Map<number, number>();
-  /** A process looks at what has come while it was busy. */
+  /** True while a process works through the input that queued up while it was busy. */
   private isInTurn = false;
 
   constructor(world: WorldAccess, programs: readonly Program[]) {
@@ -43,12 +46,12 @@ export class EventLoops implements TransportListener {
     });
   }
 
-  // --- Stimuli from the network ----------------------------------------------------------------------------------
+  // --- Stimuli from the network
 
   listenerOn(machine: number, port: number): number {
     const process = this.listeners.get(machine * PORTS + port);
     if (process === undefined) return -1;
-    const { status } = this.at(process);
+    const { status } = this.processAt(process);
     return status === 'running' || status === 'stopped' ? process : -1;
   }
 
@@ -69,7 +72,7 @@ export class EventLoops implements TransportListener {
   }
 
   onMessages(process: number, connection: ConnectionId, messages: readonly unknown[]): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (this.isReady(target) && isOneRead(messages)) {
       target.wokenUs = this.world.state.nowUs;
       this.receive(process, target, connection, messages);
@@ -104,15 +107,15 @@ export class EventLoops implements TransportListener {
     writeTo(this.world, target, connection, readUs);
   }
 
-  // --- Stimuli from outside --------------------------------------------------------------------------------------
+  // --- Stimuli from outside the cluster
 
   signal(process: number, signal: Signal): void {
     this.stimulate(process, { kind: 'signal', signal });
   }
 
-  /** The wall clock of its machine was set. */
+  /** Notifies a process that its machine's wall clock was changed. */
   clockChanged(process: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     const behaviour = this.behaviours[process]!;
     if (target.status !== 'running' || behaviour.clockChanged === undefined) return;
     this.begin(process, target);
@@ -120,19 +123,22 @@ export class EventLoops implements TransportListener {
     this.end(process, target);
   }
 
-  /** Lets a person (or a test) act through a process, as one stimulus of it; nothing happens while it is down. */
+  /**
+   * Runs `act` as one stimulus of a process, for an operator or a test. Does nothing unless the process is
+   * running.
+   */
   interact<State>(process: number, act: (state: State, host: Host) => void): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.status !== 'running') return;
     this.begin(process, target);
     act(target.state as State, this.host);
     this.end(process, target);
   }
 
-  // --- Time ------------------------------------------------------------------------------------------------------
+  // --- Timers
 
   onWake(process: number, queuedUs: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.wakeQueuedUs !== queuedUs) return;
     target.wakeQueuedUs = NEVER;
     if (target.status !== 'running' || target.busyUntilUs > queuedUs) return;
@@ -140,7 +146,7 @@ export class EventLoops implements TransportListener {
   }
 
   onUnblock(process: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (this.isFree(target)) this.drain(process, target);
   }
 
@@ -165,16 +171,17 @@ export class EventLoops implements TransportListener {
   }
 
   /**
-   * Its event loop after a stall: what had come when a turn began, then the timers that came due meanwhile, and so on. What
-   * comes during a turn waits for the next one, so input that stalls again and again never keeps the timers from running.
+   * Runs a process's event loop after it was blocked. Each turn handles the input that was queued when the
+   * turn began, then the due timers. Input that arrives during a turn waits for the next one, so input that
+   * blocks repeatedly cannot starve the timers.
    */
   drain(process: number, target: Process): void {
     this.isInTurn = true;
-    this.takeTurns(process, target);
+    this.runTurns(process, target);
     this.isInTurn = false;
   }
 
-  private takeTurns(process: number, target: Process): void {
+  private runTurns(process: number, target: Process): void {
     const { inbox } = target;
     target.wokenUs = -WAKING_US;
     if (target.hasRunTimers) this.beginTurn(target);
@@ -183,7 +190,7 @@ export class EventLoops implements TransportListener {
         target.turn--;
         const stimulus = inbox.shift()!;
         if (stimulus.kind === 'messages') leaveUnread(target, stimulus);
-        this.give(process, target, stimulus);
+        this.dispatch(process, target, stimulus);
       }
       if (!this.isFree(target)) return;
       writeRequests(this.world, target);
@@ -199,20 +206,20 @@ export class EventLoops implements TransportListener {
     target.turn = target.inbox.length;
   }
 
-  // --- One stimulus ----------------------------------------------------------------------------------------------
+  // --- Handling one stimulus
 
   private stimulate(process: number, stimulus: Stimulus): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (this.isReady(target)) {
       target.wokenUs = this.world.state.nowUs;
-      this.give(process, target, stimulus);
+      this.dispatch(process, target, stimulus);
     } else queueStimulus(target, stimulus, this.world.state.nowUs);
   }
 
-  private give(process: number, target: Process, stimulus: Stimulus): void {
+  private dispatch(process: number, target: Process, stimulus: Stimulus): void {
     const behaviour = this.behaviours[process]!;
     if (stimulus.kind === 'messages') {
-      if (this.stillOpen(process, stimulus.connection)) {
+      if (this.isStillOpen(process, stimulus.connection)) {
         this.receive(process, target, stimulus.connection, stimulus.messages);
       }
       return;
@@ -240,9 +247,9 @@ export class EventLoops implements TransportListener {
     this.end(process, target);
   }
 
-  /** False when the process itself has closed the connection since the stimulus was queued. */
-  private stillOpen(process: number, id: ConnectionId): boolean {
-    return this.at(process).ends[id]?.closing !== true;
+  /** False if the process itself has closed the connection since the stimulus was queued. */
+  private isStillOpen(process: number, id: ConnectionId): boolean {
+    return this.processAt(process).ends[id]?.closing !== true;
   }
 
   private isReady(target: Process): boolean {
@@ -253,7 +260,7 @@ export class EventLoops implements TransportListener {
     return target.status === 'running' && target.busyUntilUs <= this.world.state.nowUs;
   }
 
-  private at(process: number): Process {
+  private processAt(process: number): Process {
     return this.world.state.processes[process]!;
   }
 
@@ -265,14 +272,14 @@ export class EventLoops implements TransportListener {
   end(process: number, target: Process): void {
     const { host } = this;
     const { state } = this.world;
-    const isStopped = host.nowUs > state.nowUs;
-    host.flush((isStopped || this.isInTurn) && this.behaviours[process]!.writesWhenPolled === true);
-    if (isStopped) this.block(process, target);
+    const isBlocked = host.nowUs > state.nowUs;
+    host.flush((isBlocked || this.isInTurn) && this.behaviours[process]!.writesWhenPolled === true);
+    if (isBlocked) this.block(process, target);
     if (host.exitStatus !== null) this.exit(process, target, host.exitStatus);
     else if (target.wakeAtUs < target.wakeQueuedUs) this.queueWake(process, target);
   }
 
-  /** Whatever comes meanwhile waits. */
+  /** Marks the process as busy until the stimulus ends. Input that arrives meanwhile is queued. */
   private block(process: number, target: Process): void {
     const { nowUs } = this.host;
     target.busyUntilUs = nowUs;

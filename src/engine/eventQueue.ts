@@ -1,21 +1,24 @@
 /**
- * The event queue: an array in its total order, the next event last. Some ten events wait in a cluster of usual size, and most
- * new ones are due before nearly all of them: a few steps through memory that is at hand, where a heap has branches that
- * nothing predicts.
+ * The event queue: a sorted array with the next event last. A typical cluster has about ten pending events,
+ * and most new ones are due before nearly all of them. Insertion therefore takes a few cache-friendly steps,
+ * which beats the unpredictable branches of a heap.
  */
 import type { End } from '../../models/network/connection.ts';
 import { smallInteger } from '../../models/smallInteger.ts';
 
-/** What can be due in a world. Plain data: no closure waits in the queue. The queue uses it again once it is spent. */
+/**
+ * A pending event. It is plain data without closures, and the queue reuses the object once the event is
+ * handled.
+ */
 export interface QueuedEvent {
   atUs: number;
   eventClass: EventClass;
   kind: EventKind;
-  /** A process or an action, by number; what it is depends on `kind`. */
+  /** The index of a process or an action, depending on `kind`. */
   subject: number;
-  /** Tells a stale event: an incarnation, or the number of a timer. */
+  /** Identifies stale events: a process incarnation or a timer number. */
   token: number;
-  /** The end of a connection that it concerns. */
+  /** The connection end that the event concerns, or null. */
   end: End | null;
   payload: unknown;
 }
@@ -36,12 +39,12 @@ export type EventKind =
   | 'unblock'
   | 'wake';
 
-/** Order of kinds within one microsecond: what the timeline does, then the network, then timers (S-TIMER-6). */
+/** The order of events within one microsecond: timeline actions (0), network (1), timers (2) (S-TIMER-6). */
 export type EventClass = 0 | 1 | 2;
 
-/** The queue's whole state. */
+/** The complete state of the queue. */
 export interface EventQueue {
-  /** The first `size` of them wait, the last of these is next; the others are spent. */
+  /** The first `size` entries are pending, with the next event last. The rest are kept for reuse. */
   readonly events: QueuedEvent[];
   size: number;
 }
@@ -50,13 +53,18 @@ export function createQueue(): EventQueue {
   return { events: [], size: 0 };
 }
 
-/** Whether an event that waits goes before a new one of the same time. Timers stand by process: folded ticks are queued in another order. */
+/**
+ * True if a pending event precedes a new one with the same time. Timers are ordered by process, because
+ * skipping idle ticks changes the order in which timers are queued.
+ */
 function goesFirst(waiting: QueuedEvent, eventClass: EventClass, subject: number): boolean {
   if (waiting.eventClass !== eventClass) return waiting.eventClass < eventClass;
   return eventClass !== 2 || waiting.subject <= subject;
 }
 
-/** Adds an event behind all earlier ones of the same time and class; timers stand in the order of their processes. */
+/**
+ * Adds an event after all pending ones with the same time and class. Timers are ordered by process instead.
+ */
 export function enqueue(
   queue: EventQueue,
   dueUs: number,
@@ -93,12 +101,15 @@ export function enqueue(
   events[index] = event;
 }
 
-/** The first event; the queue must not be empty. */
+/** Returns the next event. The queue must not be empty. */
 export function peek(queue: EventQueue): QueuedEvent {
   return queue.events[queue.size - 1]!;
 }
 
-/** Removes and returns the first event, valid until the next {@link enqueue}; the queue must not be empty. */
+/**
+ * Removes and returns the next event, which stays valid until the next {@link enqueue}. The queue must not be
+ * empty.
+ */
 export function dequeue(queue: EventQueue): QueuedEvent {
   return queue.events[--queue.size]!;
 }

@@ -1,12 +1,18 @@
-/** What waits for a process while it is stopped or busy. */
+/** The queue of stimuli that wait while a process is stopped or busy. */
 import type { ConnectionId } from '../../models/process.ts';
 import { oneRead } from './reading.ts';
 import type { Process, Stimulus } from './worldState.ts';
 
-/** From the first input that wakes a process to its look at all that has come, on the recordings' machine. */
+/**
+ * The time from the input that wakes a process until the process polls all its input, as measured on the
+ * recording machine.
+ */
 export const WAKING_US = 200;
 
-/** Whoever reads gets everything that has come over the connection by then. */
+/**
+ * Queues messages, appending them to any that already wait on the same connection, because one read returns
+ * them together.
+ */
 export function queueMessages(
   target: Process,
   connection: ConnectionId,
@@ -21,14 +27,20 @@ export function queueMessages(
   queueStimulus(target, { kind: 'messages', connection, messages: [...messages] }, nowUs);
 }
 
-/** What comes while an idle process wakes up is served in the same turn. */
+/**
+ * Queues a stimulus. Input that arrives while an idle process is waking up is handled in the same turn of its
+ * event loop.
+ */
 export function queueStimulus(target: Process, stimulus: Stimulus, nowUs: number): void {
   if (target.status !== 'running' && target.status !== 'stopped') return;
   target.inbox.push(stimulus);
   if (nowUs - target.wokenUs <= WAKING_US) target.turn++;
 }
 
-/** SIGCONT ends the wait for input with nothing in hand (EINTR): signals are handled, then timers, and input in the next turn (S-TIMER-6). */
+/**
+ * Reorders the inbox after SIGCONT, which interrupts the poll with EINTR: signals come first, then timers,
+ * and input in the next turn (S-TIMER-6).
+ */
 export function interruptWait(target: Process): void {
   const later = target.inbox.splice(target.turn);
   target.inbox.push(...later.filter(({ kind }) => kind === 'signal'));
@@ -36,7 +48,7 @@ export function interruptWait(target: Process): void {
   for (const stimulus of later) if (stimulus.kind !== 'signal') target.inbox.push(stimulus);
 }
 
-/** What one read does not take waits for the next turn, unless the connection ends in this one. */
+/** Requeues the messages that exceed one read for the next turn, unless the connection ends in this turn. */
 export function leaveUnread(
   { inbox, turn }: Process,
   { connection, messages }: Stimulus & { kind: 'messages' },

@@ -1,4 +1,4 @@
-/** The lives of processes: how each starts, stops, goes on and ends. */
+/** Starts, pauses, resumes and kills processes. */
 
 import { bitsOf, type Range, within } from '../../models/random.ts';
 import { closeAll, endLife } from './endOfLife.ts';
@@ -9,7 +9,10 @@ import type { Program } from './program.ts';
 import type { WorldAccess } from './worldHost.ts';
 import type { Process } from './worldState.ts';
 
-/** Of the recordings' machine: six servers that start together listen after 40 to 80 ms, one alone after 14 to 22 ms. */
+/**
+ * The CPU cores of the recording machine. There, six servers that start together listen after 40 to 80 ms,
+ * and a single one after 14 to 22 ms.
+ */
 const CORES = 2;
 
 export class ProcessLifecycle {
@@ -23,22 +26,27 @@ export class ProcessLifecycle {
     this.loops = loops;
   }
 
-  /** Starts a process that is down; it listens after its boot time, which is longer when so many start together. */
-  start(process: number, together: number): void {
+  /**
+   * Starts a process that is down. It listens after its boot time, which grows with the number of processes
+   * starting at once.
+   */
+  start(process: number, concurrentStarts: number): void {
     const { state } = this.world;
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.status !== 'down') return;
-    // A start within the teardown of a kill: the kernel closes the old connections all the same.
+    // If the teardown of an earlier kill is still pending, close the old connections now, as the kernel
+    // would.
     closeAll(state, process, state.nowUs);
     target.status = 'booting';
     target.incarnation++;
-    const aloneUs = this.draw(target, 'boot', this.programs[process]!.bootUs);
-    const bootUs = together <= CORES ? aloneUs : Math.round((aloneUs * together) / CORES);
+    const soloBootUs = this.draw(target, 'boot', this.programs[process]!.bootUs);
+    const bootUs =
+      concurrentStarts <= CORES ? soloBootUs : Math.round((soloBootUs * concurrentStarts) / CORES);
     enqueue(state.queue, state.nowUs + bootUs, 1, 'boot', process, target.incarnation, null, null);
   }
 
   onBoot(process: number, incarnation: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.status !== 'booting' || target.incarnation !== incarnation) return;
     const program = this.programs[process]!;
     target.status = 'running';
@@ -51,10 +59,10 @@ export class ProcessLifecycle {
     }
   }
 
-  /** SIGKILL: the process is gone, its connections are reset a moment later. */
+  /** SIGKILL: the process ends at once, and its connections are closed after a short teardown delay. */
   kill(process: number): void {
     const { state } = this.world;
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.status === 'down') return;
     endLife(target, state.nowUs);
     const teardownUs = this.draw(target, 'teardown', this.programs[process]!.killTeardownUs);
@@ -63,30 +71,30 @@ export class ProcessLifecycle {
 
   onTeardown(process: number, incarnation: number): void {
     const { state } = this.world;
-    if (this.at(process).incarnation === incarnation) closeAll(state, process, state.nowUs);
+    if (this.processAt(process).incarnation === incarnation) closeAll(state, process, state.nowUs);
   }
 
-  /** The machine has lost power: what was not synced is gone, and nobody is told. */
+  /** Ends a process by power loss. Unsynced data is lost, and peers are not notified. */
   losePower(process: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     const program = this.programs[process]!;
     const { nowUs } = this.world.state;
     if (target.status !== 'down') endLife(target, nowUs);
     program.behaviour.powerLoss(program.spec, target.disk, nowUs, target.stoppedAtUs);
   }
 
-  /** SIGSTOP: its kernel goes on taking what comes (R-NET-1). */
+  /** SIGSTOP: the process stops, but its kernel keeps accepting data and connections (R-NET-1). */
   pause(process: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     if (target.status === 'booting') target.stopAtBoot = true;
     if (target.status !== 'running') return;
     target.status = 'stopped';
     target.stoppedAtUs = this.world.state.nowUs;
   }
 
-  /** SIGCONT. */
+  /** SIGCONT: the process continues and handles its queued input. */
   resume(process: number): void {
-    const target = this.at(process);
+    const target = this.processAt(process);
     target.stopAtBoot = false;
     if (target.status !== 'stopped') return;
     target.status = 'running';
@@ -97,23 +105,23 @@ export class ProcessLifecycle {
     this.loops.drain(process, target);
   }
 
-  /** Nothing that listens runs on this machine. */
-  areDown(machine: number): boolean {
-    let isFound = false;
+  /** True if the machine has processes that listen on a port and all of them are down. */
+  areAllServersDown(machine: number): boolean {
+    let hasServer = false;
     for (const each of this.world.state.processes) {
       if (each.machine !== machine || each.port === 0) continue;
       if (each.status !== 'down') return false;
-      isFound = true;
+      hasServer = true;
     }
-    return isFound;
+    return hasServer;
   }
 
-  /** What is decided once in the life of a process. */
+  /** Draws a random value that is fixed for one incarnation of a process. */
   private draw({ name, incarnation }: Process, concern: string, range: Range): number {
     return within(bitsOf(this.world.state.seed, `${name}/${incarnation}/${concern}`), range);
   }
 
-  private at(process: number): Process {
+  private processAt(process: number): Process {
     return this.world.state.processes[process]!;
   }
 }

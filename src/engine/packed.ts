@@ -1,9 +1,9 @@
 /**
- * `items.map(make)`, for lists that are read at every event. Once V8 has optimised the code around a `map`, its arrays have another
- * hidden class than before, and all optimised code that reads them is thrown away.
+ * Like `items.map(transform)`, for arrays that are read at every event. Once V8 has optimised the code around
+ * a `map`, its arrays get a different hidden class, which deoptimises all code that reads them.
  */
-export function packed<Item, Made>(items: readonly Item[], make: (item: Item) => Made): Made[] {
-  const made: Made[] = [];
-  for (const item of items) made.push(make(item));
-  return made;
+export function packed<Item, Result>(items: readonly Item[], transform: (item: Item) => Result): Result[] {
+  const results: Result[] = [];
+  for (const item of items) results.push(transform(item));
+  return results;
 }

@@ -1,13 +1,13 @@
-/** What a world is made of, before it starts. */
+/** The static description of a simulated world: its machines, programs and network. */
 import type { Behaviour } from '../../models/process.ts';
 import type { Range } from '../../models/random.ts';
 import type { Routes } from './routes.ts';
 
-/** A process of a world: what it is, where it runs and how it starts. */
+/** The definition of a process: its behaviour, its machine and its start-up parameters. */
 export interface Program {
   readonly name: string;
   readonly machine: number;
-  /** 0: does not listen. */
+  /** The listening port, or 0 if the process does not listen. */
   readonly port: number;
   // biome-ignore lint/suspicious/noExplicitAny: a world holds behaviours of every kind side by side
   readonly behaviour: Behaviour<any, any, any>;
@@ -19,11 +19,11 @@ export interface Program {
 export interface WorldPlan {
   readonly seed: number;
   readonly machines: readonly { readonly name: string; readonly address: string }[];
-  /** Further host names and addresses → address. */
+  /** Additional hostname or address → the address of its machine. */
   readonly aliases: ReadonlyMap<string, string>;
-  /** Left out: one flat net. */
+  /** Absent if all machines are on one flat network. */
   readonly routes?: Routes | undefined;
-  /** Machines are containers: their names are known while they run. */
+  /** True if machines are containers, whose hostnames resolve only while they run. */
   readonly containers: boolean;
   readonly programs: readonly Program[];
   readonly network: {

@@ -1,20 +1,20 @@
-/** What one read of a process takes of that which has come over a connection: 16 KiB, in Redis and Sentinel alike. */
+/** Models how many messages one socket read returns. Redis and Sentinel both read 16 KiB at a time. */
 import type { Message } from '../../models/commands.ts';
 
-/** INFO of a replica has 5.1 kB; nothing else that is answered in numbers is of any size. */
-const INFOS_A_READ = 3;
+/** A replica's INFO reply has 5.1 kB. All other replies that arrive in bulk are negligibly small. */
+const INFO_REPLIES_PER_READ = 3;
 
-/** Whether it takes all of these messages. */
+/** True if one read returns all of these messages. */
 export function isOneRead(messages: readonly unknown[]): boolean {
-  return messages.length <= INFOS_A_READ || oneRead(messages) === messages.length;
+  return messages.length <= INFO_REPLIES_PER_READ || oneRead(messages) === messages.length;
 }
 
-/** How many of them it takes. */
+/** Returns how many of these messages one read returns. */
 export function oneRead(messages: readonly unknown[]): number {
   let infos = 0;
   for (let i = 0; i < messages.length; i++) {
     if ((messages[i] as Message).kind !== 'info') continue;
-    if (infos === INFOS_A_READ) return i;
+    if (infos === INFO_REPLIES_PER_READ) return i;
     infos++;
   }
   return messages.length;

@@ -1,49 +1,58 @@
-/** Ways between machines that are not all on one flat net: networks apart, and ports that a host publishes for others. */
+/**
+ * Routing between machines that are not on one flat network: separate networks, and ports that a host
+ * publishes.
+ */
 import { LOOPBACK } from '../../models/network/address.ts';
 import { canMeet, knowsNames, type Membership } from '../../models/network/membership.ts';
 
-/** An address without a route. */
+/** Machine index for an address that has no route. */
 export const NO_ROUTE = -1;
-/** Packets vanish on their way there. */
+/** Machine index for a destination whose packets are silently dropped. */
 export const DROPPED = -2;
 
-/** Where a connection leads. */
+/** The destination of a connection. */
 export interface Way {
-  /** Its number, {@link NO_ROUTE} or {@link DROPPED}. */
+  /** The index of the destination machine, {@link NO_ROUTE} or {@link DROPPED}. */
   readonly machine: number;
   readonly port: number;
-  /** By the loopback device: each end sees the other at its address. */
+  /** True if the connection uses the loopback device, so each end sees the other at the loopback address. */
   readonly isLoopback: boolean;
-  /** As what the one that connects is seen; null: at its own address. */
+  /** The source address that the destination sees. Null if it sees the caller's own address. */
   readonly gateway: string | null;
 }
 
 export interface Routes {
-  /** The number of the host's machine; -1: nobody is on it, and nothing published. */
+  /** The index of the host's machine. -1 if no node runs on the host and no port is published. */
   readonly host: number;
-  /** `address:port` of the host → the machine and the port behind it. */
+  /** Published `address:port` on the host → the machine and port that it forwards to. */
   readonly published: ReadonlyMap<string, Pick<Way, 'machine' | 'port'>>;
-  /** As what the host is seen from its networks, and who comes by way of it. */
+  /**
+   * The host's address on its container networks. Connections from or through the host appear to come from
+   * this address.
+   */
   readonly gateway: string;
-  /** By machine. */
+  /** The networks of each machine, by machine index. */
   readonly networks: readonly Membership[];
 }
 
-/** The way from a machine to `address`, where `flat` would be right if all were on one net. */
+/** Applies published ports and the gateway to a route. `flat` is the route that a flat network would give. */
 export function wayBy({ host, published, gateway }: Routes, from: number, address: string, flat: Way): Way {
-  const place = `${flat.isLoopback ? LOOPBACK : address}:${flat.port}`;
-  const behind = flat.isLoopback && from !== host ? undefined : published.get(place);
-  if (behind !== undefined) return { ...flat, ...behind, gateway };
+  const endpoint = `${flat.isLoopback ? LOOPBACK : address}:${flat.port}`;
+  const forwardTarget = flat.isLoopback && from !== host ? undefined : published.get(endpoint);
+  if (forwardTarget !== undefined) return { ...flat, ...forwardTarget, gateway };
   return from === host && flat.machine !== host ? { ...flat, gateway } : flat;
 }
 
-/** The same way, if it can be gone: by way of the host it always can. */
-export function passable({ networks }: Routes, from: number, way: Way): Way {
-  if (way.machine < 0 || from === way.machine || way.gateway !== null) return way;
-  return canMeet(networks[from], networks[way.machine]) ? way : { ...way, machine: DROPPED };
+/**
+ * Returns the route, with {@link DROPPED} as its machine if the two machines share no network. Routes through
+ * the host always work.
+ */
+export function passable({ networks }: Routes, from: number, route: Way): Way {
+  if (route.machine < 0 || from === route.machine || route.gateway !== null) return route;
+  return canMeet(networks[from], networks[route.machine]) ? route : { ...route, machine: DROPPED };
 }
 
-/** Whether the name of one machine resolves on another. */
+/** True if the hostname of machine `to` resolves on machine `from`. */
 export function knowsName({ networks }: Routes, from: number, to: number): boolean {
   return to < 0 || from === to || knowsNames(networks[from], networks[to]);
 }

@@ -1,9 +1,9 @@
-/** Hears of everything that crosses a connection. */
+/** Observes every segment that crosses a connection. */
 import type { End, Segment } from '../../models/network/connection.ts';
 
 export interface Traffic {
-  /** `end` is the sender's. */
+  /** Called when a segment is sent. `end` is the sender's end. */
   sent(end: End, messages: Segment, atUs: number): void;
-  /** `end` is the receiver's; its process may have to wait before it reads them. */
+  /** Called when a segment arrives. `end` is the receiver's end; its process may read the messages later. */
   arrived(end: End, messages: Segment, atUs: number): void;
 }

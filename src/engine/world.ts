@@ -1,6 +1,6 @@
 /**
- * The world: turns due events into stimuli and the effects of the processes into events.
- * A run is a pure function of the plan and the calls made on the world.
+ * The discrete-event core: it turns due events into stimuli for processes, and the processes' effects into
+ * new events. A run is a pure function of the plan and the calls made on the world.
  */
 import mitt, { type Emitter } from 'mitt';
 import type { EventName } from '../../models/events.ts';
@@ -31,10 +31,10 @@ import { onDeliver, vanishEnd } from './transport/sending.ts';
 import type { LogEntry } from './worldHost.ts';
 import { createState, type WorldState } from './worldState.ts';
 
-/** What an observer hears; with nobody listening an event costs next to nothing. */
+/** The events on the world's bus. Without subscribers they cost almost nothing. */
 export type WorldEvents = {
   announce: SimulationEvent;
-  /** Just before and just after somebody from outside does something to the cluster. */
+  /** Emitted just before (`acting`) and just after (`acted`) a timeline action is applied. */
   acting: undefined;
   acted: undefined;
 };
@@ -47,33 +47,39 @@ export interface SimulationEvent {
   readonly message: string;
 }
 
-/** A container network's own name server knows its names, and says no at once. */
-const CONTAINER_GONE_US = 5000;
+/**
+ * The time that a lookup of a stopped container takes to fail. The container network's own DNS server answers
+ * at once.
+ */
+const CONTAINER_LOOKUP_FAILURE_US = 5000;
 
 export class World {
   readonly plan: WorldPlan;
   readonly bus: Emitter<WorldEvents> = mitt<WorldEvents>();
   state: WorldState;
-  /** Events handled so far. */
+  /** The number of events handled so far. */
   handled = 0;
-  /** A field, not an event of the bus: with nobody there a message costs one comparison. */
+  /**
+   * Observes all traffic. A field instead of a bus event, so that without an observer a message costs one
+   * comparison.
+   */
   traffic: Traffic | null = null;
-  /** The logs of all processes; null: nobody reads them. */
+  /** The logs of all processes. Null if logs are not collected. */
   logs: LogEntry[] | null = null;
   /**
-   * Carries out what the timeline asks for; set by the run, to a function that has a name already: V8 places one that is
-   * written where it is assigned to a property among the long-lived objects, where it would hold on to its whole world.
+   * Callback that applies a scheduled action. Assign an already named function: V8 allocates a function
+   * literal that is assigned directly to a property in old space, where it would keep its whole world alive.
    */
   onAction: (action: number) => void = () => {};
   private readonly loops: EventLoops;
-  private readonly lives: ProcessLifecycle;
+  private readonly lifecycle: ProcessLifecycle;
   private readonly machineByAddress: ReadonlyMap<string, number>;
 
   constructor(plan: WorldPlan, state: WorldState = createState(plan)) {
     this.plan = plan;
     this.state = state;
     this.loops = new EventLoops(this, plan.programs);
-    this.lives = new ProcessLifecycle(this, plan.programs, this.loops);
+    this.lifecycle = new ProcessLifecycle(this, plan.programs, this.loops);
     const machines = new Map(plan.machines.map(({ address }, index) => [address, index]));
     for (const [alias, address] of plan.aliases) machines.set(alias, machines.get(address) ?? NO_ROUTE);
     this.machineByAddress = machines;
@@ -83,7 +89,7 @@ export class World {
     return this.state.nowUs;
   }
 
-  /** When the next event is due; never, when there is none. */
+  /** The time of the next event, or infinity if there is none. */
   get nextUs(): number {
     const { queue } = this.state;
     return queue.size === 0 ? Number.POSITIVE_INFINITY : peek(queue).atUs;
@@ -93,27 +99,29 @@ export class World {
     return this.state.network;
   }
 
-  /** A copy of the state at this instant; `fork` and `restore` take it. */
+  /** Returns a deep copy of the current state, for use with `restore`. */
   snapshot(): WorldState {
     return copyState(this.state);
   }
 
-  /** Goes back (or on) to a snapshot of a world with the same plan. */
+  /** Replaces the state with a snapshot from a world with the same plan. */
   restore(snapshot: WorldState): void {
     this.state = copyState(snapshot);
   }
 
-  /** A second world at this instant, with its own future. Observers are not taken along. */
+  /** Returns an independent copy of the world at this instant. Observers are not copied. */
   fork(): World {
     return new World(this.plan, this.snapshot());
   }
 
-  /** The number of the machine with this address, or {@link NO_ROUTE}. */
+  /** Returns the index of the machine with this address, or {@link NO_ROUTE}. */
   machineAt(address: string): number {
     return this.machineByAddress.get(address) ?? NO_ROUTE;
   }
 
-  /** Where an address and a port lead from a machine, whether or not anything passes. */
+  /**
+   * Returns the route from a machine to an address and port, whether or not packets currently get through.
+   */
   wayTo(address: string, port: number, from: number): Way {
     const isLocal = leadsBack(address);
     const machine = isLocal ? from : this.machineAt(address);
@@ -121,81 +129,92 @@ export class World {
     return this.plan.routes === undefined ? flat : wayBy(this.plan.routes, from, address, flat);
   }
 
-  /** How long a look-up of this name takes to fail; null: it gives the address. What a timeline says of a name goes first. */
+  /**
+   * Returns the time that a lookup of this hostname takes to fail, or null if it resolves. A DNS fault from
+   * the timeline takes precedence.
+   */
   failingLookupUs(hostName: string, address: string): number | null {
-    const lostUs = this.state.lostNames.get(hostName);
-    if (lostUs !== undefined) return lostUs;
-    return this.plan.containers && this.lives.areDown(this.machineAt(address)) ? CONTAINER_GONE_US : null;
+    const failureUs = this.state.lostNames.get(hostName);
+    if (failureUs !== undefined) return failureUs;
+    return this.plan.containers && this.lifecycle.areAllServersDown(this.machineAt(address))
+      ? CONTAINER_LOOKUP_FAILURE_US
+      : null;
   }
 
-  /** Lets `onAction(action)` be called at this time, before everything else of that microsecond. */
+  /** Schedules `onAction(action)` at this time, before all other events of that microsecond. */
   scheduleAction(atUs: number, action: number): void {
     enqueue(this.state.queue, atUs, 0, 'action', action, 0, null, null);
   }
 
-  /** Handles everything that is due up to and including `untilUs`. */
+  /** Handles all events up to and including `untilUs`. */
   runUntil(untilUs: number): void {
     const { queue } = this.state;
     while (queue.size > 0 && peek(queue).atUs <= untilUs) this.handle(dequeue(queue));
     this.state.nowUs = untilUs;
   }
 
-  /** Handles the next event, and returns false when there is none. */
+  /** Handles the next event. Returns false if there is none. */
   step(): boolean {
     if (this.state.queue.size === 0) return false;
     this.handle(dequeue(this.state.queue));
     return true;
   }
 
-  /** Tells observers; called by the host. */
+  /** Emits a process's event on the bus. Called by the process's host. */
   announce(process: number, atUs: number, event: EventName, message: string): void {
     if (this.bus.all.size === 0) return;
     this.bus.emit('announce', { atUs, process, node: this.state.processes[process]!.name, event, message });
   }
 
-  // --- What a timeline can do -----------------------------------------------------------------------------------
+  // --- Timeline actions
 
-  /** Starts a process that is down, one of so many; a machine without power gets it back first. */
-  start(process: number, together = 1): void {
+  /**
+   * Starts a process that is down, powering its machine on first if needed.
+   * @param concurrentStarts The number of processes that start at once, which lengthens the boot time.
+   */
+  start(process: number, concurrentStarts = 1): void {
     const { machine } = this.state.processes[process]!;
     if (this.state.network.off[machine] === true) setPower(this.state.network, machine, true);
-    this.lives.start(process, together);
+    this.lifecycle.start(process, concurrentStarts);
   }
 
-  /** SIGKILL. */
+  /** Sends SIGKILL. */
   kill(process: number): void {
-    this.lives.kill(process);
+    this.lifecycle.kill(process);
   }
 
-  /** SIGKILL at this time, unless the process has ended by then. */
+  /** Sends SIGKILL at this time, unless the process has been restarted or has ended by then. */
   killLater(process: number, incarnation: number, atUs: number): void {
     enqueue(this.state.queue, atUs, 1, 'late-kill', process, incarnation, null, null);
   }
 
-  /** SIGSTOP. */
+  /** Sends SIGSTOP. */
   pause(process: number): void {
-    this.lives.pause(process);
+    this.lifecycle.pause(process);
   }
 
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   resume(process: number): void {
-    this.lives.resume(process);
+    this.lifecycle.resume(process);
   }
 
   signal(process: number, signal: Signal): void {
     this.loops.signal(process, signal);
   }
 
-  /** Lets a person (or a test) act through a process, as one stimulus of it; nothing happens while it is down. */
+  /**
+   * Runs `act` as one stimulus of a process, for an operator or a test. Does nothing unless the process is
+   * running.
+   */
   interact<State>(process: number, act: (state: State, host: Host) => void): void {
     this.loops.interact(process, act);
   }
 
-  /** Power loss of a machine: every process on it is gone, and so is what was not synced. */
+  /** Cuts a machine's power: all its processes end, and unsynced data is lost. */
   powerOff(machine: number): void {
     setPower(this.state.network, machine, false);
     this.state.processes.forEach((process, index) => {
-      if (process.machine === machine) this.lives.losePower(index);
+      if (process.machine === machine) this.lifecycle.losePower(index);
     });
     for (const connection of this.state.connections) {
       if (connection === null) continue;
@@ -203,7 +222,7 @@ export class World {
     }
   }
 
-  /** Sets the wall clock of a machine forward, or back. */
+  /** Moves a machine's wall clock forward or back. */
   changeClock(machine: number, byUs: number): void {
     this.state.machines[machine]!.clockOffsetUs += byUs;
     this.state.processes.forEach((process, index) => {
@@ -211,7 +230,7 @@ export class World {
     });
   }
 
-  /** Takes machines off the network together. */
+  /** Takes a group of machines off the network together. */
   isolate(machines: readonly number[]): void {
     const { network } = this.state;
     isolate(network, machines, this.nowUs);
@@ -229,24 +248,24 @@ export class World {
     resumeProbing(this.state);
   }
 
-  /** Adds or removes a silent cut of one direction. */
+  /** Adds (`by` = 1) or removes (`by` = -1) a silent partition in one direction. */
   changeCut(from: number, to: number, by: 1 | -1): void {
     changeCut(this.state.network, from, to, by);
     if (by > 0) loseAcknowledgements(this.state, from, to);
   }
 
-  /** Removes every cut of one direction. */
+  /** Removes every partition in one direction. */
   clearCuts(from: number, to: number): void {
     while (from !== to && pathOf(this.state.network, from, to).cuts > 0) this.changeCut(from, to, -1);
   }
 
-  // --- Events ----------------------------------------------------------------------------------------------------
+  // --- Event dispatch
 
-  /** Small enough for V8 to inline it into the loop; what is rarer stands apart. */
+  /** Kept small so that V8 inlines it into the main loop. Rarer events are handled in separate methods. */
   private handle(event: QueuedEvent): void {
     const { state, loops } = this;
     const { atUs, kind, subject, token, end, payload } = event;
-    // A spent event waits to be used again, and should hold on to nothing.
+    // The event object is reused, so clear its references.
     event.end = null;
     event.payload = null;
     state.nowUs = atUs;
@@ -264,10 +283,10 @@ export class World {
         this.onAction(subject);
         return;
       case 'boot':
-        this.lives.onBoot(subject, token);
+        this.lifecycle.onBoot(subject, token);
         return;
       case 'teardown':
-        this.lives.onTeardown(subject, token);
+        this.lifecycle.onTeardown(subject, token);
         return;
       case 'late-kill':
         if (state.processes[subject]!.incarnation === token) this.kill(subject);

@@ -1,4 +1,7 @@
-/** The host that a process sees during one stimulus: clocks, connections and effects of the in-memory world. */
+/**
+ * The `Host` implementation that a process uses during one stimulus: clocks, connections and effects in the
+ * simulated world.
+ */
 import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
@@ -12,23 +15,26 @@ import { openConnection } from './transport/connecting.ts';
 import { closeEnd, transmit } from './transport/sending.ts';
 import type { MachineState, Process, WorldState } from './worldState.ts';
 
-/** What a process has logged, at the wall clock of its machine: a whole line, or an event that stands for one. */
+/**
+ * A log entry of a process, stamped with its machine's wall clock: a complete line, or an event that
+ * represents one.
+ */
 export type LogEntry = { readonly wallUs: number; readonly process: number } & (
   | { readonly line: string }
   | { readonly event: EventName; readonly message: string }
 );
 
-/** What the processes of a world need of it. */
+/** The part of the world that processes need. */
 export interface WorldAccess {
   readonly state: WorldState;
   readonly plan: WorldPlan;
   readonly traffic: Traffic | null;
   readonly logs: LogEntry[] | null;
-  /** The number of the machine with this address; negative: of none. */
+  /** Returns the index of the machine with this address. Negative if there is none. */
   machineAt(address: string): number;
-  /** Where an address and a port lead from a machine. */
+  /** Returns the route from a machine to an address and port. */
   wayTo(address: string, port: number, from: number): Way;
-  /** How long a look-up of this name takes to fail; null: it gives the address. */
+  /** Returns the time that a lookup of this hostname takes to fail, or null if it resolves. */
   failingLookupUs(hostName: string, address: string): number | null;
   announce(process: number, atUs: number, event: EventName, message: string): void;
 }
@@ -39,8 +45,8 @@ export class WorldHost implements Host {
   private readonly world: WorldAccess;
   private current = -1;
   private target: Process | null = null;
-  private site: MachineState | null = null;
-  /** Connection ends with output or a close to carry out, in the order in which they were first used. */
+  private machineState: MachineState | null = null;
+  /** Connection ends with pending output or a pending close, in order of first use. */
   private readonly dirty: End[] = [];
   private dirtyCount = 0;
 
@@ -48,32 +54,35 @@ export class WorldHost implements Host {
     this.world = world;
   }
 
-  /** Begins a stimulus of a process. */
+  /** Binds the host to a process at the start of a stimulus. */
   enter(process: number, target: Process, machine: MachineState, nowUs: number): void {
     this.current = process;
     this.target = target;
-    this.site = machine;
+    this.machineState = machine;
     this.nowUs = nowUs;
     this.exitStatus = null;
   }
 
   get wallUs(): number {
-    return this.nowUs + this.site!.clockOffsetUs;
+    return this.nowUs + this.machineState!.clockOffsetUs;
   }
 
   get name(): string {
-    return this.site!.name;
+    return this.machineState!.name;
   }
 
   get address(): string {
-    return this.site!.address;
+    return this.machineState!.address;
   }
 
-  /** Ends it: what was sent leaves now, at the end of any stall (S-TIMER-11), or waits until the process writes it. */
-  flush(waits: boolean): void {
+  /**
+   * Sends the output of the stimulus, after any time that the process was blocked (S-TIMER-11). If
+   * `deferWrites` is true, the output waits until the event loop writes it.
+   */
+  flush(deferWrites: boolean): void {
     const count = this.dirtyCount;
     if (count === 0) return;
-    if (waits) this.holdBack();
+    if (deferWrites) this.deferOutput();
     const { state, traffic } = this.world;
     for (let i = 0; i < count; i++) {
       const end = this.dirty[i]!;
@@ -88,8 +97,8 @@ export class WorldHost implements Host {
     this.dirtyCount = 0;
   }
 
-  /** What it sends on connections that stay open. */
-  private holdBack(): void {
+  /** Moves the output for connections that stay open into the process's `unwritten` queue. */
+  private deferOutput(): void {
     for (let i = 0; i < this.dirtyCount; i++) {
       const end = this.dirty[i]!;
       const messages = end.outgoing;
@@ -99,24 +108,24 @@ export class WorldHost implements Host {
     }
   }
 
-  /** This process's end of a connection that it still uses, or null. */
+  /** Returns the current process's end of a connection, or null if that end is closed or closing. */
   private endOf(id: ConnectionId): End | null {
     const end = this.target!.ends[id];
     return end?.open && !end.closing ? end : null;
   }
 
   resolve(hostName: string): string | null {
-    const known = this.world.state.names.get(hostName);
-    if (known === undefined || !this.knows(known)) return isNumeric(hostName) ? hostName : null;
-    if (known === hostName) return known;
-    const lookupUs = this.world.failingLookupUs(hostName, known);
-    if (lookupUs === null || isNumeric(hostName)) return known;
+    const address = this.world.state.names.get(hostName);
+    if (address === undefined || !this.canResolve(address)) return isNumeric(hostName) ? hostName : null;
+    if (address === hostName) return address;
+    const lookupUs = this.world.failingLookupUs(hostName, address);
+    if (lookupUs === null || isNumeric(hostName)) return address;
     this.nowUs += lookupUs;
     return null;
   }
 
-  /** Whether a name with this address resolves here. */
-  private knows(address: string): boolean {
+  /** True if the hostname of the machine with this address resolves on the current machine. */
+  private canResolve(address: string): boolean {
     const { routes } = this.world.plan;
     return routes === undefined || knowsName(routes, this.target!.machine, this.world.machineAt(address));
   }
@@ -124,9 +133,9 @@ export class WorldHost implements Host {
   connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {
     const { state, plan } = this.world;
     const from = this.target!.machine;
-    const way = this.world.wayTo(address, port, from);
-    const open = plan.routes === undefined ? way : passable(plan.routes, from, way);
-    return openConnection(state, this.current, open, this.nowUs, keepAlive);
+    const route = this.world.wayTo(address, port, from);
+    const reachableRoute = plan.routes === undefined ? route : passable(plan.routes, from, route);
+    return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive);
   }
 
   send(id: ConnectionId, message: Message): void {
@@ -191,7 +200,7 @@ export class WorldHost implements Host {
   }
 
   diskWritable(): boolean {
-    return this.site!.diskWritable;
+    return this.machineState!.diskWritable;
   }
 
   stream(concern: string): RandomStream {

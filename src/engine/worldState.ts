@@ -1,4 +1,4 @@
-/** A world at one instant, as plain data: a deep copy of it is a snapshot. */
+/** The state of a world at one instant, as plain data. A deep copy of the state is a snapshot. */
 
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import { createNetwork, type Network } from '../../models/network/conditions.ts';
@@ -9,41 +9,44 @@ import { createQueue, type EventQueue } from './eventQueue.ts';
 import { packed } from './packed.ts';
 import type { WorldPlan } from './program.ts';
 
-/** `booting`: started, not yet listening. `stopped`: by SIGSTOP; its kernel still takes bytes and connections. */
+/**
+ * `booting`: started but not yet listening. `stopped`: paused by SIGSTOP; the kernel still accepts data and
+ * connections.
+ */
 export type ProcessStatus = 'down' | 'booting' | 'running' | 'stopped';
 
 export interface Process {
   readonly name: string;
   readonly machine: number;
-  /** 0: does not listen. */
+  /** The listening port, or 0 if the process does not listen. */
   readonly port: number;
   status: ProcessStatus;
-  /** Counts starts; a pending event of an older incarnation is stale. */
+  /** The number of starts so far. A pending event of an older incarnation is stale. */
   incarnation: number;
-  /** The model's state; null while it does not run. */
+  /** The model's in-memory state. Null while the process is down or booting. */
   state: unknown;
-  /** The model's files. */
+  /** The model's files, which survive restarts. */
   disk: unknown;
-  /** Its ends of connections by their number, from 1 on; null once both ends have done with the connection. */
+  /** The process's connection ends by id, starting at 1. An entry is null once both ends are closed. */
   readonly ends: (End | null)[];
   /** Stimuli that wait while the process is stopped or busy. */
   readonly inbox: Stimulus[];
-  /** How many of them this turn of its event loop still has to serve. */
+  /** The number of stimuli in `inbox` that the current turn of the event loop still has to handle. */
   turn: number;
-  /** It ran its timers last, and will look at its input next. */
+  /** True if the process ran its timers last and will poll its input next. */
   hasRunTimers: boolean;
-  /** What it has sent and not written yet, in this order; only of a process with `writesWhenPolled`. */
+  /** Output that was sent but not yet written to the socket, in order. Only used with `writesWhenPolled`. */
   readonly unwritten: Unwritten[];
-  /** When input last found it idle. */
+  /** When input last woke the idle process. */
   wokenUs: number;
-  /** The end of a stall. */
+  /** The time until which the process is blocked. */
   busyUntilUs: number;
-  /** When it last ran, while it is stopped or down. */
+  /** When the process last ran. Only meaningful while it is stopped or down. */
   stoppedAtUs: number;
-  /** Stopped while it was still booting. */
+  /** True if SIGSTOP arrived while the process was still booting. */
   stopAtBoot: boolean;
   wakeAtUs: number;
-  /** The earliest wake in the queue. */
+  /** The time of the process's earliest wake-up in the event queue. */
   wakeQueuedUs: number;
 }
 
@@ -74,19 +77,22 @@ export interface WorldState {
   readonly queue: EventQueue;
   readonly machines: MachineState[];
   readonly processes: Process[];
-  /** By id; null once both ends have done with it. */
+  /** All connections by id. An entry is null once both ends are closed. */
   readonly connections: (Connection | null)[];
   readonly network: Network;
-  /** Host name or numeric address → address. */
+  /** Hostname or IP address → IP address. */
   readonly names: Map<string, string>;
-  /** Host names that do not resolve → how long a look-up takes to fail, in microseconds. */
+  /** Hostnames that do not resolve → the time that a lookup takes to fail, in microseconds. */
   readonly lostNames: Map<string, number>;
 }
 
-/** The wall clock starts here, plus a fraction of a second drawn from the seed: seconds count from an arbitrary phase. */
+/**
+ * The initial wall-clock time. A random fraction of a second is added, so that whole seconds start at an
+ * arbitrary phase.
+ */
 const WALL_CLOCK_START_US = 1_000_000_000;
 
-/** Before anything has started. */
+/** Creates the initial state, in which all processes are down. */
 export function createState(plan: WorldPlan): WorldState {
   const clockOffsetUs = WALL_CLOCK_START_US + below(bitsOf(plan.seed, 'wall-clock'), 1_000_000);
   const names = new Map([['localhost', LOOPBACK]]);

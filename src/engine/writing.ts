@@ -1,6 +1,6 @@
 /**
- * When a process with `writesWhenPolled` writes what it has sent, while something stops it: a turn of its event loop reads each
- * connection and writes to it, runs the timers, and answers its clients last.
+ * Decides when a busy process with `writesWhenPolled` writes its output. Each turn of its event loop reads
+ * each connection and writes to it, then runs the timers, and replies to clients last.
  */
 import type { End } from '../../models/network/connection.ts';
 import type { ConnectionId } from '../../models/process.ts';
@@ -8,46 +8,48 @@ import { transmit } from './transport/sending.ts';
 import type { WorldAccess } from './worldHost.ts';
 import type { Process } from './worldState.ts';
 
-/** Whether a turn of the event loop has come to this connection; `read` is the one that has just been read. */
-type IsDue = (end: End, read: ConnectionId) => boolean;
+/**
+ * True if the event loop writes to this connection now. `justRead` is the connection that has just been read.
+ */
+type IsDue = (end: End, justRead: ConnectionId) => boolean;
 
 const NONE: ConnectionId = -1;
 const isAny: IsDue = () => true;
-/** The process itself has made it. */
-const isOwn: IsDue = (end) => end.connection.ends[0] === end;
-const isClients: IsDue = (end) => end.connection.ends[0] !== end;
-const isOwnJustRead: IsDue = (end, read) => end.id === read && end.connection.ends[0] === end;
+/** Selects connections that the process opened itself. */
+const isOutgoing: IsDue = (end) => end.connection.ends[0] === end;
+const isIncoming: IsDue = (end) => end.connection.ends[0] !== end;
+const isOutgoingJustRead: IsDue = (end, justRead) => end.id === justRead && end.connection.ends[0] === end;
 
-// Called for every message: nothing here may cost an object while nothing waits.
+// Callers run for every message, so they must not allocate while no output is pending.
 function write(
   world: WorldAccess,
   { unwritten }: Process,
   atUs: number,
   isDue: IsDue,
-  read: ConnectionId,
+  justRead: ConnectionId,
 ): void {
   for (const each of unwritten.splice(0)) {
     const { end, messages } = each;
     if (!end.open) continue;
-    if (isDue(end, read)) {
+    if (isDue(end, justRead)) {
       world.traffic?.sent(end, messages, atUs);
       transmit(world.state, end, messages, atUs);
     } else unwritten.push(each);
   }
 }
 
-/** Once it has read a connection of its own. */
+/** Writes the pending output of an outgoing connection that has just been read. */
 export function writeTo(world: WorldAccess, target: Process, connection: ConnectionId, atUs: number): void {
-  if (target.unwritten.length > 0) write(world, target, atUs, isOwnJustRead, connection);
+  if (target.unwritten.length > 0) write(world, target, atUs, isOutgoingJustRead, connection);
 }
 
-/** Once it has read all that had come. */
+/** Writes the pending output of all outgoing connections, after all input has been read. */
 export function writeRequests(world: WorldAccess, target: Process): void {
-  if (target.unwritten.length > 0) write(world, target, world.state.nowUs, isOwn, NONE);
+  if (target.unwritten.length > 0) write(world, target, world.state.nowUs, isOutgoing, NONE);
 }
 
-/** Once its timers have run; where nothing waits to be read, requests leave as well. */
+/** Writes the pending replies after the timers have run. If no input is waiting, requests are written too. */
 export function writeReplies(world: WorldAccess, target: Process): void {
   if (target.unwritten.length === 0) return;
-  write(world, target, world.state.nowUs, target.inbox.length === 0 ? isAny : isClients, NONE);
+  write(world, target, world.state.nowUs, target.inbox.length === 0 ? isAny : isIncoming, NONE);
 }

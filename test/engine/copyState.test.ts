@@ -19,7 +19,7 @@ const plain = fc.letrec((tie) => ({
   ),
 })).node;
 
-test('plain data: the copy is what structuredClone gives, and a copy of the copy too', () => {
+test('a copy equals the result of structuredClone, and so does a copy of the copy', () => {
   fc.assert(
     fc.property(plain, (state) => {
       const copy = copyState(state);
@@ -29,7 +29,7 @@ test('plain data: the copy is what structuredClone gives, and a copy of the copy
   );
 });
 
-test('plain data: a change of the copy leaves the original alone', () => {
+test('changing the copy leaves the original unchanged', () => {
   const state = { list: [{ a: 1 }], map: new Map([['k', { b: 2 }]]), nested: { deep: { c: 3 } } };
   const copy = copyState(state);
   copy.list[0]!.a = 9;
@@ -38,7 +38,7 @@ test('plain data: a change of the copy leaves the original alone', () => {
   expect(state).toEqual({ list: [{ a: 1 }], map: new Map([['k', { b: 2 }]]), nested: { deep: { c: 3 } } });
 });
 
-test('two ends of a connection: what is shared and what is cyclic stays so', () => {
+test('shared and cyclic references are preserved', () => {
   interface Half {
     peer: Half | null;
     readonly connection: { readonly name: string };
@@ -54,7 +54,7 @@ test('two ends of a connection: what is shared and what is cyclic stays so', () 
   expect(copy[0].connection).not.toBe(connection);
 });
 
-test('objects whose keys look alike when joined do not get each other’s keys', () => {
+test('the shape cache distinguishes key lists that look alike when joined, and keeps the key order', () => {
   expect(copyState([{ a: 1, b: 2 }, { 'a,b': 3 }])).toEqual([{ a: 1, b: 2 }, { 'a,b': 3 }]);
   expect(Object.keys(copyState({ b: 1, a: 2 }))).toEqual(['b', 'a']);
 });

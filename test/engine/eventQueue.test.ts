@@ -7,7 +7,7 @@ const events = fc.array(
   { maxLength: 200 },
 );
 
-test('the event queue gives events by time, then class, then process (timers) and order of arrival', () => {
+test('the event queue orders events by time, class, process (for timers) and insertion order', () => {
   fc.assert(
     fc.property(events, (added) => {
       const queue = createQueue();
@@ -25,7 +25,7 @@ test('the event queue gives events by time, then class, then process (timers) an
   );
 });
 
-test('the event queue keeps its order when events are taken and added in turn', () => {
+test('the event queue keeps its order when enqueues and dequeues are interleaved', () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.nat(100)), { maxLength: 300 }), (steps) => {
       const queue = createQueue();

@@ -15,31 +15,31 @@ function busyWorld(): World {
   return world;
 }
 
-const everythingSeen = (world: World) => world.state.processes.map((_, process) => seenBy(world, process));
+const allProbeLogs = (world: World) => world.state.processes.map((_, process) => seenBy(world, process));
 
-test('a fork has the same future as its origin, and shares nothing with it', () => {
+test('a fork evolves like its origin and shares no state with it', () => {
   const world = busyWorld();
   world.runUntil(3200);
   const fork = world.fork();
   world.runUntil(50_000);
-  const untouched = JSON.stringify(everythingSeen(fork));
+  const untouched = JSON.stringify(allProbeLogs(fork));
   fork.runUntil(50_000);
-  expect(untouched).not.toBe(JSON.stringify(everythingSeen(fork)));
-  expect(everythingSeen(fork)).toEqual(everythingSeen(world));
+  expect(untouched).not.toBe(JSON.stringify(allProbeLogs(fork)));
+  expect(allProbeLogs(fork)).toEqual(allProbeLogs(world));
 });
 
-test('a world goes back to a snapshot and plays the same again', () => {
+test('a world restored from a snapshot repeats the same events', () => {
   const world = busyWorld();
   const snapshot = world.snapshot();
   world.runUntil(50_000);
-  const first = everythingSeen(world);
+  const first = allProbeLogs(world);
   world.restore(snapshot);
   expect(world.nowUs).toBe(3000);
   world.runUntil(50_000);
-  expect(everythingSeen(world)).toEqual(first);
+  expect(allProbeLogs(world)).toEqual(first);
 });
 
-test('a wake comes once, at its time, after the deliveries of that microsecond', () => {
+test('a wake-up fires once at its time, after the deliveries of that microsecond', () => {
   const world = probeWorld();
   const connection = connect(world, 0, 1);
   world.runUntil(2000);
@@ -49,7 +49,7 @@ test('a wake comes once, at its time, after the deliveries of that microsecond',
   expect(seenBy(world, 1).slice(2)).toEqual(['2100 PING same instant', '2100 wake']);
 });
 
-test('a wake that came due while the process was stopped comes once, late, before the queued input (S-TIMER-6)', () => {
+test('a wake-up that came due during a pause fires once on resume, before the queued input (S-TIMER-6)', () => {
   const world = probeWorld();
   const connection = connect(world, 0, 1);
   world.runUntil(2000);
@@ -66,7 +66,7 @@ test('a wake that came due while the process was stopped comes once, late, befor
   ]);
 });
 
-test('a process that is killed and started again has its disk, but not its state', () => {
+test('a killed and restarted process keeps its disk but loses its state', () => {
   const world = probeWorld();
   world.kill(1);
   world.runUntil(5000);
@@ -75,11 +75,11 @@ test('a process that is killed and started again has its disk, but not its state
   expect(seenBy(world, 1)).toEqual(['5000 boot 2']);
 });
 
-test('1 master, 2 replicas, 3 sentinels: started together, six processes share two cores and take three times as long', () => {
-  const everybody = ['r1', 'r2', 'r3', 's1', 's2', 's3'];
-  const [alone, together] = [['r1'], everybody].map((names) => {
+test('six processes started together share two cores and take three times as long to boot', () => {
+  const allNodes = ['r1', 'r2', 'r3', 's1', 's2', 's3'];
+  const [alone, together] = [['r1'], allNodes].map((names) => {
     const timeline = [
-      { at: '0s', kill: everybody },
+      { at: '0s', kill: allNodes },
       { at: '1s', start: names },
     ];
     const { events } = play({ timeline, durationS: 2 });
@@ -88,7 +88,7 @@ test('1 master, 2 replicas, 3 sentinels: started together, six processes share t
   expect(Math.abs(together! - 3 * alone!)).toBeLessThanOrEqual(3);
 });
 
-test('a process that is started again before its kill was torn down leaves no connection behind', () => {
+test('a process restarted before the teardown of its kill still closes its old connections', () => {
   const world = probeWorld(2);
   const connection = connect(world, 0, 1);
   world.runUntil(2000);
@@ -98,14 +98,14 @@ test('a process that is started again before its kill was torn down leaves no co
   expect(seenBy(world, 0).at(-1)).toBe(`2100 closed ${connection} closed`);
 });
 
-test('a process that exits announces it and refuses from then on', () => {
+test('a process that exits emits `exited` and refuses later connections', () => {
   const world = probeWorld();
-  const heard: string[] = [];
-  world.bus.on('announce', ({ node, event, message }) => heard.push(`${node} ${event} ${message}`));
+  const events: string[] = [];
+  world.bus.on('announce', ({ node, event, message }) => events.push(`${node} ${event} ${message}`));
   world.signal(1, 'TERM');
   connect(world, 0, 1);
   world.runUntil(5000);
-  expect(heard).toEqual(['b exited 0']);
+  expect(events).toEqual(['b exited 0']);
   expect(seenBy(world, 0).at(-1)).toBe('1200 failed 1 refused');
 });
 

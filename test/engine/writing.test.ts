@@ -1,12 +1,12 @@
-/** What leaves when, of a process that is stopped while more waits for it. */
+/** Tests when a blocked process writes its output while more input is waiting. */
 import { describe, expect, test } from 'vitest';
 import type { World } from '../../src/engine/world.ts';
 import { connect, type ProbeState, ping, probeBehaviour, probeWorld, seenBy } from '../support/probe.ts';
 
 const POLLING = { ...probeBehaviour, writesWhenPolled: true } as const;
 
-/** Both neighbours of `b` ask it something at 2000; each question stops it for 1 ms. */
-function askTwice(behaviour = probeBehaviour): World {
+/** Processes `a` and `c` both ping `b` at 2000 µs. Each ping blocks `b` for 1 ms. */
+function pingTwice(behaviour = probeBehaviour): World {
   const world = probeWorld(3, {}, behaviour);
   const [fromA, fromC] = [connect(world, 0, 1), connect(world, 2, 1)];
   world.interact<ProbeState>(1, (state) => {
@@ -19,20 +19,20 @@ function askTwice(behaviour = probeBehaviour): World {
   return world;
 }
 
-const lastSeen = (world: World) => [0, 2].map((process) => seenBy(world, process).at(-1));
+const lastLogEntries = (world: World) => [0, 2].map((process) => seenBy(world, process).at(-1));
 
 describe('replies', () => {
-  test('leave with their stimulus', () => {
-    expect(lastSeen(askTwice())).toEqual(['3200 status PONG', '4200 status PONG']);
+  test('are written at the end of their stimulus by default', () => {
+    expect(lastLogEntries(pingTwice())).toEqual(['3200 status PONG', '4200 status PONG']);
   });
 
-  test('leave once all that had come was read, of a process that writes when it polls', () => {
-    expect(lastSeen(askTwice(POLLING))).toEqual(['4200 status PONG', '4200 status PONG']);
+  test('are written after all waiting input is read, with writesWhenPolled', () => {
+    expect(lastLogEntries(pingTwice(POLLING))).toEqual(['4200 status PONG', '4200 status PONG']);
   });
 });
 
-/** A timer of `b` runs from 2000 to 3000 and has a question for `c`; meanwhile `a` has asked `b` something. */
-function askWhileAsked(behaviour = probeBehaviour): World {
+/** A timer of `b` runs from 2000 to 3000 µs and pings `c`. Meanwhile a ping from `a` arrives at `b`. */
+function pingWhileBlocked(behaviour = probeBehaviour): World {
   let toC = 0;
   const world = probeWorld(
     3,
@@ -56,11 +56,11 @@ function askWhileAsked(behaviour = probeBehaviour): World {
 }
 
 describe('requests', () => {
-  test('leave with their stimulus', () => {
-    expect(seenBy(askWhileAsked(), 2).at(-1)).toBe('3100 PING from b');
+  test('are written at the end of their stimulus by default', () => {
+    expect(seenBy(pingWhileBlocked(), 2).at(-1)).toBe('3100 PING from b');
   });
 
-  test('leave after what waits was read, of a process that writes when it polls', () => {
-    expect(seenBy(askWhileAsked(POLLING), 2).at(-1)).toBe('4100 PING from b');
+  test('are written after the waiting input is read, with writesWhenPolled', () => {
+    expect(seenBy(pingWhileBlocked(POLLING), 2).at(-1)).toBe('4100 PING from b');
   });
 });

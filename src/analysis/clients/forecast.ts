@@ -1,4 +1,8 @@
-/** What applications see of a deployment's failovers, by their client library, and what to set where that is bad. */
+/**
+ * Forecasts how each client library behaves during a deployment's failovers, and finds options that shorten
+ * long outages.
+ */
+/** The simulated outcome of each fault for one application and its client library. */
 
 import { isStaying, mendsOf } from '../../domain/clients/mends.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -18,27 +22,32 @@ import { isWaitingForReturn } from '../../simulation/run/steps.ts';
 
 export interface Forecast extends Application {
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
-  /** It finds the new master soon, whatever happens to the old one. */
+  /** True if the client finds the new master promptly under every fault. */
   readonly isWell: boolean;
-  /** What helps, and the longest wait that is left; null: nothing is needed, or nothing was found. */
+  /** The recommended options and the longest wait with them. Null if no fix is needed or none was found. */
   readonly mend: { readonly text: string; readonly waitMs: number } | null;
 }
 
-/** Who writes to the new master so soon after it was named needs no other settings. */
-const PROMPT_MS = 10_000;
-/** Longer than a master that hung for 40 s needs to be a replica again. */
-const PATIENCE_MS = 45_000;
+/** A client that writes to the new master within this time after the failover needs no fix. */
+const PROMPT_RECOVERY_MS = 10_000;
+/**
+ * Extra time to simulate per fault: longer than a master that was paused for 40 s needs to become a replica.
+ */
+const TIMEOUT_MS = 45_000;
 
 export interface Forecasts {
   readonly master: string;
-  /** The deployment has other masters, too. */
+  /** True if the deployment has other masters too. */
   readonly isOneOfSeveral: boolean;
   readonly writesPerSecond: number;
-  /** Those in use come first, then the worst. */
+  /** Libraries that the deployment uses come first; then the longest wait first. */
   readonly forecasts: readonly Forecast[];
 }
 
-/** For the first master that is replaced in the built-in test; null: none is, so that no library can make a difference. */
+/**
+ * Returns the forecasts for the first master that is replaced in the built-in failover test. Null if no
+ * master is replaced, because the client library then makes no difference.
+ */
 export function forecastsOf(
   { scenario }: PreparedRun,
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
@@ -49,76 +58,109 @@ export function forecastsOf(
   );
   if (test === undefined) return null;
   const { master, servers, client, tookMs } = test;
-  const plain = scenario.clients.find(({ name }) => name === client)!;
-  const trial = { scenario, master, servers, seed: document.seed, promptMs: tookMs! + PROMPT_MS };
+  const baseClient = scenario.clients.find(({ name }) => name === client)!;
+  const trial = { scenario, master, servers, seed: document.seed, promptMs: tookMs! + PROMPT_RECOVERY_MS };
   return {
     master,
     isOneOfSeveral: tests.length > 1,
-    writesPerSecond: Math.round(1_000_000 / plain.writeUs!),
-    forecasts: forecastsFor(trial, plain, applications),
+    writesPerSecond: Math.round(1_000_000 / baseClient.writeUs!),
+    forecasts: forecastsFor(trial, baseClient, applications),
   };
 }
 
 type Outcomes = Forecast['outcomes'];
 
-/** As they are, and with what may help where that is bad. Mostly one run tells it all, as what is advised helps those who need it. */
-function forecastsFor(trial: Trial, plain: ClientPlan, applications: readonly Application[]): Forecast[] {
+/**
+ * Simulates each application as configured, and with candidate fixes if it recovers slowly. One batch usually
+ * suffices, because it includes the recommended fix for the libraries that are known to need one.
+ */
+function forecastsFor(
+  trial: Trial,
+  baseClient: ClientPlan,
+  applications: readonly Application[],
+): Forecast[] {
   const cases = applications.map((application) => {
-    const client = clientOf(plain, application.library);
-    const mends = mendsOf(client).map((mend) => ({ ...mend, client: clientOf(plain, mend.client.library!) }));
-    return { application, client, mends, likely: isStaying(application.library) ? mends.slice(0, 1) : [] };
+    const client = clientOf(baseClient, application.library);
+    const fixes = mendsOf(client).map((fix) => ({
+      ...fix,
+      client: clientOf(baseClient, fix.client.library!),
+    }));
+    return { application, client, fixes, likely: isStaying(application.library) ? fixes.slice(0, 1) : [] };
   });
   const likely = cases.flatMap((each) => each.likely);
-  const first = played(trial, cases, likely);
-  const unhelped = cases.filter(
-    (each) => ![each, ...each.likely].some(({ client }) => isGood(first.get(client.name)!, trial)),
+  const firstBatch = simulateClients(trial, cases, likely);
+  const unfixed = cases.filter(
+    (each) =>
+      ![each, ...each.likely].some(({ client }) =>
+        alwaysRecoversPromptly(firstBatch.get(client.name)!, trial),
+      ),
   );
-  const untried = unhelped.flatMap(({ mends }) => mends).filter(({ client }) => !first.has(client.name));
-  const seen = new Map([...first, ...played(trial, [], untried)]);
-  const told = cases.map(({ application, client, mends }): Forecast => {
-    const outcomes = seen.get(client.name)!;
-    const isWell = isGood(outcomes, trial);
-    const mend = isWell ? undefined : mends.find((each) => isGood(seen.get(each.client.name)!, trial));
+  const untried = unfixed.flatMap(({ fixes }) => fixes).filter(({ client }) => !firstBatch.has(client.name));
+  const outcomesByName = new Map([...firstBatch, ...simulateClients(trial, [], untried)]);
+  const forecasts = cases.map(({ application, client, fixes }): Forecast => {
+    const outcomes = outcomesByName.get(client.name)!;
+    const isWell = alwaysRecoversPromptly(outcomes, trial);
+    const fix = isWell
+      ? undefined
+      : fixes.find((each) => alwaysRecoversPromptly(outcomesByName.get(each.client.name)!, trial));
     return {
       ...application,
       outcomes,
       isWell,
-      mend: mend === undefined ? null : { text: mend.text, waitMs: worstOf(seen.get(mend.client.name)!) },
+      mend:
+        fix === undefined
+          ? null
+          : { text: fix.text, waitMs: longestWaitMs(outcomesByName.get(fix.client.name)!) },
     };
   });
-  return told.sort((a, b) => Number(b.isOwn) - Number(a.isOwn) || worstOf(b.outcomes) - worstOf(a.outcomes));
+  return forecasts.sort(
+    (a, b) => Number(b.isOwn) - Number(a.isOwn) || longestWaitMs(b.outcomes) - longestWaitMs(a.outcomes),
+  );
 }
 
 type Clients = readonly Pick<Candidate, 'client'>[];
 
-/** All in one run, by their names. Who is among the applications as well is not on trial. */
-function played(trial: Trial, applications: Clients, onTrial: Clients): ReadonlyMap<string, Outcomes> {
+/**
+ * Simulates all clients together and returns the outcomes by client name. A client in `fixCandidates` is
+ * dropped after its first slow recovery, unless it is also in `applications`.
+ */
+function simulateClients(
+  trial: Trial,
+  applications: Clients,
+  fixCandidates: Clients,
+): ReadonlyMap<string, Outcomes> {
   const candidates = new Map<string, Candidate>();
-  for (const { client } of onTrial) candidates.set(client.name, { client, isOnTrial: true });
+  for (const { client } of fixCandidates) candidates.set(client.name, { client, isOnTrial: true });
   for (const { client } of applications) candidates.set(client.name, { client, isOnTrial: false });
   if (candidates.size === 0) return new Map();
-  const seen = outcomesOf(trial, [...candidates.values()], trial.promptMs + PATIENCE_MS);
+  const outcomesByFault = outcomesOf(trial, [...candidates.values()], trial.promptMs + TIMEOUT_MS);
   const outcomesFor = (name: string) =>
-    Object.fromEntries(FAULT_NAMES.map((fault) => [fault, seen[fault].get(name)])) as Outcomes;
+    Object.fromEntries(FAULT_NAMES.map((fault) => [fault, outcomesByFault[fault].get(name)])) as Outcomes;
   return new Map([...candidates.keys()].map((name) => [name, outcomesFor(name)]));
 }
 
-/** Prompt in every fault; who was given up after one has seen no other. */
-function isGood(outcomes: Partial<Outcomes>, { promptMs }: Trial): boolean {
+/**
+ * True if the client recovers promptly from every fault. A dropped client has no outcome for the later
+ * faults.
+ */
+function alwaysRecoversPromptly(outcomes: Partial<Outcomes>, { promptMs }: Trial): boolean {
   return FAULT_NAMES.every((fault) => {
     const outcome = outcomes[fault];
     return outcome !== undefined && isPrompt(outcome, promptMs);
   });
 }
 
-function worstOf(outcomes: Outcomes): number {
+function longestWaitMs(outcomes: Outcomes): number {
   const waits = Object.values(outcomes).map(({ end, waitMs }) =>
     end === 'forsaken' ? Number.MAX_VALUE : waitMs,
   );
   return Math.max(...waits);
 }
 
-/** Luck goes by the name, so what it sees does not depend on who else is there. */
-function clientOf(plain: ClientPlan, library: LibraryPlan): ClientPlan {
-  return { ...plain, name: `${library.like} ${JSON.stringify(library.options)}`, library };
+/**
+ * Names the client after its library and options. Random streams are keyed by name, so a client's outcome
+ * does not depend on the other clients in the run.
+ */
+function clientOf(baseClient: ClientPlan, library: LibraryPlan): ClientPlan {
+  return { ...baseClient, name: `${library.like} ${JSON.stringify(library.options)}`, library };
 }

@@ -1,6 +1,7 @@
 /**
- * What a stopped container's lost name would do to a deployment, found by playing it: each look-up that fails late stops the whole
- * Sentinel, and one that is stopped for more than 2 s between two ticks is in TILT and replaces nobody (S-TILT-1, S-TILT-4).
+ * Simulates slow DNS failures for the hostname of a stopped container. Each lookup blocks the whole Sentinel,
+ * and a Sentinel that is blocked for more than 2 s between two ticks enters TILT and starts no failover
+ * (S-TILT-1, S-TILT-4).
  */
 
 import { isNumeric } from '../../../models/network/address.ts';
@@ -15,54 +16,72 @@ import { runningSentinels } from '../../simulation/run/roles.ts';
 import { setting } from '../../util/text/numbers.ts';
 import { FIXED_ADDRESSES } from '../explain/forGoodWords.ts';
 
-/** How long a look-up may take to fail. */
-const LOOKUPS_MS = [250, 500, 1000, 2000];
-/** When the master crashes, in µs after time zero: at other instants of what Sentinels do every second and every ten. */
-const CRASHES_US = [0, 3_300_000, 6_700_000];
-/** For each, after down-after: TILT ends once in it, and there is time for an attempt. */
-const PATIENCE_US = 50_000_000;
+/** The lookup durations to try: the time until a lookup fails, in ascending order. */
+const LOOKUP_DURATIONS_MS = [250, 500, 1000, 2000];
+/**
+ * Crash times of the master after time zero, at different phases of Sentinel's 1 s and 10 s periodic tasks.
+ */
+const CRASH_TIMES_US = [0, 3_300_000, 6_700_000];
+/**
+ * Time to wait for a failover beyond down-after: long enough for one TILT period to end and an attempt to
+ * follow.
+ */
+const FAILOVER_WAIT_US = 50_000_000;
 const STEP_US = 1_000_000;
 
-/** In a sentence or two, from where on nobody would replace the master; null where its Sentinels look up no name. */
+/**
+ * Returns a warning that gives the lookup duration from which no failover happens. Null if stopped nodes keep
+ * their hostnames, the Sentinels resolve no hostnames, or no tried duration prevents the failover.
+ */
 export function slowNamesText(deployment: Deployment): string | null {
   const { containers, keepsNames = false } = deployment;
-  if (!containers || keepsNames || !looksUpNames(deployment)) return null;
-  const lookupMs = leastThatStops(deployment);
+  if (!containers || keepsNames || !resolvesHostnames(deployment)) return null;
+  const lookupMs = minBlockingLookupMs(deployment);
   if (lookupMs === null) return null;
-  return `The name of a stopped container is gone, and each look-up stops the whole Sentinel until it fails. Where that took ${setting(lookupMs)}, nobody replaced ${firstMaster(deployment)} in any of ${CRASHES_US.length} runs. What helps: ${FIXED_ADDRESSES}.`;
+  return `The name of a stopped container is gone, and each look-up stops the whole Sentinel until it fails. Where that took ${setting(lookupMs)}, nobody replaced ${firstMaster(deployment)} in any of ${CRASH_TIMES_US.length} runs. What helps: ${FIXED_ADDRESSES}.`;
 }
 
-/** Of the master that they watch, or of the one that INFO of a replica names. */
-function looksUpNames({ redis, sentinels }: Deployment): boolean {
-  const isName = (host: string | undefined) => host !== undefined && !isNumeric(host);
-  const followed = redis.some(({ config }) => isName(config.replicaof?.host));
+/**
+ * True if a Sentinel resolves a hostname: that of a monitored master, or the master host in a replica's INFO.
+ */
+function resolvesHostnames({ redis, sentinels }: Deployment): boolean {
+  const isHostname = (host: string | undefined) => host !== undefined && !isNumeric(host);
+  const replicatesByHostname = redis.some(({ config }) => isHostname(config.replicaof?.host));
   return sentinels.some(
-    ({ config }) => config.resolveHostnames && (followed || config.masters.some(({ host }) => isName(host))),
+    ({ config }) =>
+      config.resolveHostnames &&
+      (replicatesByHostname || config.masters.some(({ host }) => isHostname(host))),
   );
 }
 
-/** By halves: what stops every failover does so all the more when it takes longer; null: nothing does. */
-function leastThatStops(deployment: Deployment): number | null {
-  const failsOver = crashesOf(deployment);
-  const stopsAll = (lookupMs: number) => !CRASHES_US.some((atUs) => failsOver(atUs, lookupMs));
+/**
+ * Returns the shortest lookup duration that prevents the failover at every crash time, or null if none does.
+ * Uses binary search, since any longer lookup prevents the failover too.
+ */
+function minBlockingLookupMs(deployment: Deployment): number | null {
+  const failsOver = createCrashTest(deployment);
+  const blocksEveryFailover = (lookupMs: number) => !CRASH_TIMES_US.some((atUs) => failsOver(atUs, lookupMs));
   let first = 0;
-  let last = LOOKUPS_MS.length;
+  let last = LOOKUP_DURATIONS_MS.length;
   while (first < last) {
     const middle = (first + last) >> 1;
-    if (stopsAll(LOOKUPS_MS[middle]!)) last = middle;
+    if (blocksEveryFailover(LOOKUP_DURATIONS_MS[middle]!)) last = middle;
     else first = middle + 1;
   }
-  return LOOKUPS_MS[last] ?? null;
+  return LOOKUP_DURATIONS_MS[last] ?? null;
 }
 
-/** Lets the master crash, and tells whether somebody replaces it. The cluster is brought up once, and there are no clients. */
-function crashesOf(deployment: Deployment): (atUs: number, lookupMs: number) => boolean {
+/**
+ * Returns a function that crashes the master and reports whether a replica is promoted. The cluster has no
+ * clients and is started only once; each call rewinds to a checkpoint.
+ */
+function createCrashTest(deployment: Deployment): (atUs: number, lookupMs: number) => boolean {
   const target = [firstMaster(deployment)];
   const downAfterMs = Math.max(
     ...deployment.sentinels.flatMap(({ config }) => config.masters.map((master) => master.downAfterMs)),
   );
-  const patienceUs = downAfterMs * 1000 + PATIENCE_US;
-  const durationUs = Math.max(...CRASHES_US) + patienceUs;
+  const timeoutUs = downAfterMs * 1000 + FAILOVER_WAIT_US;
+  const durationUs = Math.max(...CRASH_TIMES_US) + timeoutUs;
   const scenario = { ...failoverTest(deployment), clients: [], timeline: [], durationUs };
   const experiment = new Experiment(preparedFrom(scenario), 1);
   const { simulation } = experiment;
@@ -76,7 +95,7 @@ function crashesOf(deployment: Deployment): (atUs: number, lookupMs: number) => 
     isPromoted = false;
     experiment.injectUnrecorded(dnsFailure(target, lookupMs * 1000), atUs);
     experiment.injectUnrecorded(crash(target), atUs);
-    const endUs = atUs + patienceUs;
+    const endUs = atUs + timeoutUs;
     const isDecided = (): boolean =>
       isPromoted ||
       simulation.nowUs >= endUs ||
@@ -86,7 +105,10 @@ function crashesOf(deployment: Deployment): (atUs: number, lookupMs: number) => 
   };
 }
 
-/** Whoever is in TILT replaces nobody until it ends, whatever happens (S-TILT-4). */
+/**
+ * True if every running Sentinel stays in TILT until `us`, so that no failover can start before then
+ * (S-TILT-4).
+ */
 function areInTiltUntil(us: number, cluster: Cluster): boolean {
   return runningSentinels(cluster).every(
     ({ state: { tilt, tiltStartUs, clockOffsetUs, periods } }) =>

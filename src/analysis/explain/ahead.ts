@@ -1,11 +1,17 @@
-/** What comes after the end of a run if nothing else is done: read from the same run, played on. */
+/**
+ * Predicts what happens after the end of a run if no further action is taken, by continuing the same
+ * simulation.
+ */
 import { parseInstance } from '../../domain/document/payload.ts';
 import { list, moment } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
 import type { Ahead } from './explanation.ts';
 
-/** The next failover of a master; null for a document alone. `isHeldForDown`: a Sentinel holds it for down at the end. */
-export function failoverAhead(evidence: Evidence, master: string, isHeldForDown: boolean): Ahead | null {
+/**
+ * Predicts the next failover of a master. Null if only a run result is available, without a simulation.
+ * @param isMarkedDown True if a Sentinel has the master marked as down (SDOWN) at the end of the run.
+ */
+export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: boolean): Ahead | null {
   const later = evidence.run?.later().document;
   if (later === undefined) return null;
   const { durationMs } = evidence.document;
@@ -13,13 +19,13 @@ export function failoverAhead(evidence: Evidence, master: string, isHeldForDown:
   const attempt = failovers.find(({ tryAt }) => tryAt > durationMs);
   const success = failovers.find(({ promotedAt }) => promotedAt !== null && promotedAt > durationMs);
   const sdown = later.events.find(({ t, event, message }) => {
-    const about = parseInstance(message);
-    return t > durationMs && event === '+sdown' && about.type === 'master' && about.master === master;
+    const instance = parseInstance(message);
+    return t > durationMs && event === '+sdown' && instance.type === 'master' && instance.master === master;
   });
-  const isFirst = !isHeldForDown && sdown !== undefined;
+  const isNewSdown = !isMarkedDown && sdown !== undefined;
   const beforeSuccess = attempt !== undefined && attempt.tryAt < (success?.promotedAt ?? Infinity);
   const parts = [
-    ...(isFirst
+    ...(isNewSdown
       ? [`${sdown.node} holds ${parseInstance(sdown.message).host} for down from ${moment(sdown.t)} on`]
       : []),
     ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${moment(attempt.tryAt)}`] : []),
@@ -30,7 +36,7 @@ export function failoverAhead(evidence: Evidence, master: string, isHeldForDown:
   return {
     until: later.durationMs,
     moments: {
-      ...(isHeldForDown ? {} : { sdown: sdown?.t ?? null }),
+      ...(isMarkedDown ? {} : { sdown: sdown?.t ?? null }),
       attempt: attempt?.tryAt ?? null,
       master: success?.promotedAt ?? null,
     },
@@ -38,7 +44,10 @@ export function failoverAhead(evidence: Evidence, master: string, isHeldForDown:
   };
 }
 
-/** The next write of a client that is acknowledged; null for a document alone. */
+/**
+ * Predicts a client's next acknowledged write. Null if only a run result is available, or if the client is
+ * not in a write outage at the end of the run.
+ */
 export function writeAhead(evidence: Evidence, client: string): Ahead | null {
   const later = evidence.run?.later();
   const { durationMs } = evidence.document;

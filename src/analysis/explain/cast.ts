@@ -1,4 +1,4 @@
-/** Who takes part: the nodes in the order of their columns, and the short names they go by. */
+/** The nodes of a run in the column order of reports, with their short labels. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
@@ -7,57 +7,62 @@ import { mastersOf } from '../../simulation/run/groups.ts';
 
 export interface Cast {
   readonly sentinels: readonly string[];
-  /** The first master stands first. */
+  /** The data nodes, initial masters first. */
   readonly redis: readonly string[];
-  /** Who was a master at the start. */
+  /** The nodes that were masters at the start. */
   readonly masters: ReadonlySet<string>;
   readonly shortNames: ReadonlyMap<string, string>;
 }
 
-const LONGEST_KEPT = 6;
+const MAX_LABEL_LENGTH = 6;
 
 export function castOf(document: RunDocument, deployment: Deployment | undefined): Cast {
-  const known = deployment === undefined ? castFromRun(document) : castFromDeployment(deployment);
-  return { ...known, shortNames: shortNamesOf(known.sentinels, known.redis, known.masters) };
+  const nodes = deployment === undefined ? nodesFromRun(document) : nodesFromDeployment(deployment);
+  return { ...nodes, shortNames: shortNamesOf(nodes.sentinels, nodes.redis, nodes.masters) };
 }
 
-interface Known {
+interface NodeLists {
   readonly sentinels: readonly string[];
   readonly redis: readonly string[];
   readonly masters: ReadonlySet<string>;
 }
 
-function castFromDeployment(deployment: Deployment): Known {
+function nodesFromDeployment(deployment: Deployment): NodeLists {
   const masters = mastersOf(deployment);
   const replicas = deployment.redis.map((node) => node.name).filter((name) => !masters.includes(name));
   const sentinels = deployment.sentinels.map((node) => node.name);
   return { sentinels, redis: [...masters, ...replicas], masters: new Set(masters) };
 }
 
-function castFromRun(document: RunDocument): Known {
+function nodesFromRun(document: RunDocument): NodeLists {
   const sentinels = new Set<string>();
   const redis = new Set<string>();
   for (const view of document.final) {
     if ('configEpoch' in view) sentinels.add(view.node);
     else if ('role' in view) redis.add(view.node);
   }
-  const listed = sentinels.size;
+  const listedCount = sentinels.size;
   for (const event of document.events) {
     if (event.event.startsWith('+') || event.event.startsWith('-')) sentinels.add(event.node);
     else if (!sentinels.has(event.node)) redis.add(event.node);
   }
   for (const view of document.final) if (!sentinels.has(view.node)) redis.add(view.node);
-  for (const name of namedBySentinels(document)) if (name !== '') redis.add(name);
+  for (const name of nodesInSentinelEvents(document)) if (name !== '') redis.add(name);
   for (const sentinel of sentinels) redis.delete(sentinel);
   const masters = firstMasters(document);
   const ordered = [...redis].sort((a, b) => Number(masters.has(b)) - Number(masters.has(a)));
-  const known = [...sentinels];
-  const inOrder = [...known.slice(0, listed), ...known.slice(listed).sort()];
-  return { sentinels: inOrder, redis: ordered, masters };
+  const sentinelNames = [...sentinels];
+  const orderedSentinels = [
+    ...sentinelNames.slice(0, listedCount),
+    ...sentinelNames.slice(listedCount).sort(),
+  ];
+  return { sentinels: orderedSentinels, redis: ordered, masters };
 }
 
-/** Data nodes that may have no events of their own, as in imported logs. */
-function namedBySentinels(document: RunDocument): string[] {
+/**
+ * Returns the data nodes that Sentinel events mention. In imported logs they may have no events of their own.
+ */
+function nodesInSentinelEvents(document: RunDocument): string[] {
   return document.events.flatMap(({ event, message }) => {
     if (!/^[+-](monitor|sdown|odown|slave|switch-master|selected-slave)$/.test(event)) return [];
     if (event === '+switch-master') return [parseSwitch(message).from, parseSwitch(message).to];
@@ -66,22 +71,25 @@ function namedBySentinels(document: RunDocument): string[] {
   });
 }
 
-/** Names that fit a column stay; otherwise sentinels become s1.., masters m, replicas r1.. */
+/**
+ * Keeps the names if all fit a column. Otherwise labels Sentinels s1, s2, ..., masters m and replicas r1, r2,
+ * ...
+ */
 function shortNamesOf(
   sentinels: readonly string[],
   redis: readonly string[],
   masters: ReadonlySet<string>,
 ): Map<string, string> {
   const all = [...sentinels, ...redis];
-  if (all.every((name) => name.length <= LONGEST_KEPT)) return new Map(all.map((name) => [name, name]));
+  if (all.every((name) => name.length <= MAX_LABEL_LENGTH)) return new Map(all.map((name) => [name, name]));
   const names = new Map<string, string>();
   sentinels.forEach((name, index) => {
     names.set(name, `s${index + 1}`);
   });
-  const firsts = redis.filter((name) => masters.has(name));
+  const initialMasters = redis.filter((name) => masters.has(name));
   const replicas = redis.filter((name) => !masters.has(name));
-  firsts.forEach((name, index) => {
-    names.set(name, firsts.length === 1 ? 'm' : `m${index + 1}`);
+  initialMasters.forEach((name, index) => {
+    names.set(name, initialMasters.length === 1 ? 'm' : `m${index + 1}`);
   });
   replicas.forEach((name, index) => {
     names.set(name, `r${index + 1}`);

@@ -1,4 +1,5 @@
-/** What the tellers of a run's story know besides the one event they tell. */
+/** The context that is needed to describe an event of a run, and queries on that context. */
+/** Everything that an event formatter can look up besides the event itself. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseVote } from '../../domain/document/payload.ts';
@@ -9,7 +10,7 @@ export interface StoryContext {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
   readonly cast: Cast;
-  /** Event name → its events, in order. */
+  /** Event name → all events with that name, in order. */
   readonly byEvent: ReadonlyMap<string, readonly RunEvent[]>;
 }
 
@@ -23,7 +24,7 @@ export function storyContext(document: RunDocument, deployment: Deployment | und
   return { document, deployment, cast: castOf(document, deployment), byEvent };
 }
 
-/** The name by which a node goes in the timeline. */
+/** Returns the short label of a node in the timeline. */
 export function short(context: StoryContext, node: string): string {
   return context.cast.shortNames.get(node) ?? node;
 }
@@ -32,7 +33,7 @@ export function eventsOf(context: StoryContext, event: string): readonly RunEven
   return context.byEvent.get(event) ?? [];
 }
 
-/** An event of this name on the node within `windowMs` of a moment, either side. */
+/** Finds an event with this name within `windowMs` before or after `at`. A null `node` matches any node. */
 export function near(
   context: StoryContext,
   event: string,
@@ -49,13 +50,13 @@ export function names(action: RunAction, node: string): boolean {
   return action.args.flat().includes(node);
 }
 
-/** How many Sentinels watch it. */
+/** Returns the number of Sentinels that monitor the master. */
 export function watchersOf({ deployment }: StoryContext, master: string): number {
-  const watches = ({ config }: SentinelNode) => config.masters.some(({ name }) => name === master);
-  return deployment?.sentinels.filter(watches).length ?? 0;
+  const monitors = ({ config }: SentinelNode) => config.masters.some(({ name }) => name === master);
+  return deployment?.sentinels.filter(monitors).length ?? 0;
 }
 
-/** The configuration of a master on the first Sentinel that monitors it. */
+/** Returns the configuration of a master on the first Sentinel that monitors it. */
 export function monitored(context: StoryContext, master: string): MonitoredMaster | undefined {
   for (const sentinel of context.deployment?.sentinels ?? []) {
     const found = sentinel.config.masters.find((candidate) => candidate.name === master);
@@ -68,7 +69,7 @@ export function redisNode(context: StoryContext, node: string): RedisNode | unde
   return context.deployment?.redis.find((candidate) => candidate.name === node);
 }
 
-/** The attempt that this Sentinel leads for this master at the moment, or the last one before it. */
+/** Returns the latest failover attempt that `leader` had started for `master` by the time `at`. */
 export function attemptOf(
   context: StoryContext,
   leader: string,
@@ -80,7 +81,7 @@ export function attemptOf(
   );
 }
 
-/** How many Sentinels voted for this candidate in this epoch. */
+/** Returns the number of Sentinels that voted for the candidate in the epoch. */
 export function votesFor(context: StoryContext, candidate: string, epoch: number): number {
   const voters = new Set<string>();
   for (const event of eventsOf(context, '+vote-for-leader')) {
@@ -90,14 +91,14 @@ export function votesFor(context: StoryContext, candidate: string, epoch: number
   return voters.size;
 }
 
-/** The switch away from this node that its next role change must be seen against. */
+/** Finds the first failover that had replaced this node as master by the time `before`. */
 export function lostMastership(context: StoryContext, node: string, before: number): RunFailover | undefined {
   return context.document.failovers.find(
     (failover) => failover.from === node && failover.promotedAt !== null && failover.promotedAt <= before,
   );
 }
 
-/** When this node becomes a replica for the first time after a moment. */
+/** Returns the first time from `at` on when the node becomes a replica, or null if it never does. */
 export function demotedAfter(context: StoryContext, node: string, at: number): number | null {
   const found = eventsOf(context, 'role-changed').find(
     (event) => event.node === node && event.t >= at && event.message.startsWith('replica'),
@@ -105,7 +106,7 @@ export function demotedAfter(context: StoryContext, node: string, at: number): n
   return found?.t ?? null;
 }
 
-/** When a failover next made this node the master, and with it the only one that is named; null: none did. */
+/** Returns the first time from `at` on when a failover promotes the node, or null if none does. */
 export function promotedAfter(context: StoryContext, node: string, at: number): number | null {
   const found = context.document.failovers.find(
     ({ to, promotedAt }) => to === node && promotedAt !== null && promotedAt >= at,
@@ -113,7 +114,7 @@ export function promotedAfter(context: StoryContext, node: string, at: number): 
   return found?.promotedAt ?? null;
 }
 
-/** True while some Sentinel's failover of this master is under way, or just over. */
+/** True if a failover of this master is in progress at `at`, or ended at most 1.5 s earlier. */
 export function duringFailover(context: StoryContext, master: string, at: number): boolean {
   return context.document.failovers.some((failover) => {
     const end = failover.switchAt ?? failover.abortedAt ?? failover.everySentinelAt ?? Infinity;
@@ -121,7 +122,7 @@ export function duringFailover(context: StoryContext, master: string, at: number
   });
 }
 
-/** True when no Sentinel had reported this instance down in the seconds before. */
+/** True if no Sentinel reported the same event for the same instance in the preceding `windowMs`. */
 export function isFirstReport(context: StoryContext, event: RunEvent, windowMs: number): boolean {
   const { type, host } = parseInstance(event.message);
   return !eventsOf(context, event.event).some((other) => {

@@ -1,4 +1,6 @@
-/** How a master came to be held for down: SDOWN on each Sentinel, ODOWN on those that act. */
+/**
+ * Explanation steps for the detection of a master's failure: the faults, SDOWN on each Sentinel, and ODOWN.
+ */
 import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
 import { happening, isFault, isRepair } from '../../domain/document/actions/actions.ts';
 import { parseInstance, parseQuorum } from '../../domain/document/payload.ts';
@@ -10,12 +12,12 @@ import { type Step, step, stepOf } from './explanation.ts';
 import type { Look } from './observe.ts';
 import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
 
-/** What the timeline did to a node, or to several at once, as a step. */
+/** Returns the step for a timeline action on one or more nodes. */
 export function actionStep(action: RunAction, ...nodes: readonly string[]): Step {
   return step(action.t, list(nodes), happening(action));
 }
 
-/** Faults and returns of a node in a span. */
+/** Returns the faults and repairs that affect a node between `from` and `to`. */
 export function actionsOn(evidence: Evidence, node: string, from: number, to: number): RunAction[] {
   return evidence.document.actions.filter(
     (action) =>
@@ -26,26 +28,30 @@ export function actionsOn(evidence: Evidence, node: string, from: number, to: nu
   );
 }
 
-/** What was done to the other nodes up to `to` and matters from `from` on: faults in force, and all that came later. */
+/**
+ * Returns steps for the actions on nodes other than `host` up to `to`: faults still active at `from`, recent
+ * clock jumps and all later actions. Also includes the Sentinels' TILT changes.
+ */
 export function companySteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
   const { sentinels, redis } = evidence.story.cast;
   const others = [...sentinels, ...redis].filter((node) => node !== host);
-  const done = evidence.document.actions.flatMap((action) => {
-    const jump = action.do === 'clock';
-    if (action.t > to || !(isFault(action) || isRepair(action) || jump)) return [];
+  const actionSteps = evidence.document.actions.flatMap((action) => {
+    const isClockJump = action.do === 'clock';
+    if (action.t > to || !(isFault(action) || isRepair(action) || isClockJump)) return [];
     if (concernsNode(action, host) && action.t >= from) return [];
     const matters = (node: string) =>
-      action.t >= from || (jump ? action.t >= from - TILT_PERIOD_MS : lasts(evidence, action, node, from));
+      action.t >= from ||
+      (isClockJump ? action.t >= from - TILT_PERIOD_MS : isFaultActive(evidence, action, node, from));
     return others
       .filter((node) => concernsNode(action, node) && matters(node))
       .map((node) => actionStep(action, node));
   });
-  return [...done, ...tiltSteps(evidence, from, to)];
+  return [...actionSteps, ...tiltSteps(evidence, from, to)];
 }
 
 function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
   const { events } = evidence.document;
-  const changes = eventsIn(evidence, TILTS, from - TILT_PERIOD_MS, to).filter(
+  const changes = eventsIn(evidence, TILT_EVENTS, from - TILT_PERIOD_MS, to).filter(
     (event) => !isTiltAgain(events, event),
   );
   return changes.map(({ t, node, event }) =>
@@ -58,15 +64,15 @@ function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
   );
 }
 
-const TILTS = new Set(['+tilt', '-tilt']);
+const TILT_EVENTS = new Set(['+tilt', '-tilt']);
 
-/** True when nothing has ended this fault of a node by then. */
-function lasts(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
+/** True if `fault` is a fault and no repair of the node follows it up to the time `by`. */
+function isFaultActive(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
   if (!isFault(fault)) return false;
   return !actionsOn(evidence, node, fault.t, by).some((action) => action !== fault && isRepair(action));
 }
 
-/** `+sdown` of one Sentinel about a master. */
+/** Returns the step for one Sentinel's `+sdown` event about a master. */
 export function sdownStep(evidence: Evidence, event: RunEvent): Step {
   const { master, host } = parseInstance(event.message);
   const view = viewAt(evidence, event.node, master, '+sdown', event.t);
@@ -101,7 +107,7 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
   };
 }
 
-/** `+odown` of one Sentinel. */
+/** Returns the step for one Sentinel's `+odown` event. */
 export function odownStep(evidence: Evidence, event: RunEvent): Step {
   const { master } = parseInstance(event.message);
   const view = viewAt(evidence, event.node, master, '+odown', event.t);
@@ -117,17 +123,20 @@ export function odownStep(evidence: Evidence, event: RunEvent): Step {
   return step(event.t, event.node, what, { because, rule: 'S-ODOWN-1', numbers });
 }
 
-/** Why Sentinels that hold the master for down see no quorum; one step for all with the same reason. */
-export function noQuorumSteps(looks: readonly Look[]): Step[] {
+/**
+ * Explains why Sentinels that mark the master as down reach no quorum. Sentinels with the same reason share a
+ * step.
+ */
+export function noQuorumSteps(observations: readonly Look[]): Step[] {
   const byReason = new Map<string, Look[]>();
-  for (const look of looks) {
-    const reason = noQuorumReason(look.view);
-    byReason.set(reason, [...(byReason.get(reason) ?? []), look]);
+  for (const observation of observations) {
+    const reason = noQuorumReason(observation.view);
+    byReason.set(reason, [...(byReason.get(reason) ?? []), observation]);
   }
   return [...byReason].map(([because, group]) => {
     const { t, view, node } = group[0]!;
     const agree = agreeing(view, node).length;
-    const nodes = group.map((look) => look.node).sort();
+    const nodes = group.map((observation) => observation.node).sort();
     return stepOf(t, nodes, `without a quorum: ${agree} of the ${view.quorum} needed`, {
       because,
       rule: knowsNobody(view) ? 'S-INFO-4' : 'S-ODOWN-1',
@@ -141,11 +150,11 @@ function noQuorumReason(view: MasterView): string {
   if (knowsNobody(view)) {
     return `no other Sentinel and no replica is known: both are learned from ${host}, by hellos and INFO, and neither has come since the watch began, or was reset`;
   }
-  const cut = unreachable(view);
+  const unreachablePeers = unreachable(view);
   const disagree = peers.filter(({ saysDown, reachable }) => !saysDown && reachable).map(({ name }) => name);
   return [
     ...(peers.length === 0 ? ['no other Sentinel is known'] : []),
-    ...(cut.length > 0 ? [`${list(cut)} cannot be reached`] : []),
+    ...(unreachablePeers.length > 0 ? [`${list(unreachablePeers)} cannot be reached`] : []),
     ...(disagree.length > 0 ? [`${list(disagree)} did not say so when last asked`] : []),
   ].join('; ');
 }

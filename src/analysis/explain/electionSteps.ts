@@ -1,4 +1,4 @@
-/** Who asked for votes, who gave them to whom, and what came of it. */
+/** Explanation steps for a leader election: the start of the attempt, the votes and the result. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { parseVote } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
@@ -7,7 +7,7 @@ import { type Evidence, failoverTimeoutOf, quorumOf, viewAt } from './evidence.t
 import { type Step, step } from './explanation.ts';
 import { type MasterView, unreachable } from './view.ts';
 
-/** The start of an attempt: why now, or why only now. */
+/** Returns the step for the start of a failover attempt, with the reason if it was forced or delayed. */
 export function tryStep(evidence: Evidence, failover: RunFailover): Step {
   const { leader, epoch, tryAt, master, odownAt } = failover;
   const view = viewAt(evidence, leader, master, '+try-failover', tryAt);
@@ -19,29 +19,30 @@ export function tryStep(evidence: Evidence, failover: RunFailover): Step {
       numbers: { epoch },
     });
   }
-  const heldBack = view?.nextAttemptAt ?? null;
-  if (view === undefined || heldBack === null || heldBack <= odownAt) {
+  const delayedUntil = view?.nextAttemptAt ?? null;
+  if (view === undefined || delayedUntil === null || delayedUntil <= odownAt) {
     return step(tryAt, leader, what, { rule: 'S-START-3', numbers: { epoch } });
   }
   const waitMs = 2 * view.failoverTimeoutMs;
   return step(tryAt, leader, what, {
-    because: `${span(tryAt - odownAt)} after ODOWN: 2 × failover-timeout (${setting(waitMs)}) had to pass since its last attempt or vote for another, which counts from ${moment(heldBack - waitMs)}`,
+    because: `${span(tryAt - odownAt)} after ODOWN: 2 × failover-timeout (${setting(waitMs)}) had to pass since its last attempt or vote for another, which counts from ${moment(delayedUntil - waitMs)}`,
     rule: 'S-START-2',
-    numbers: { epoch, heldBackUntilMs: heldBack, failoverTimeoutMs: view.failoverTimeoutMs },
+    numbers: { epoch, heldBackUntilMs: delayedUntil, failoverTimeoutMs: view.failoverTimeoutMs },
   });
 }
 
-/** The votes given in the epoch of an attempt, grouped by candidate, in order. */
+/** Returns one step per candidate with the votes cast in the epoch of the attempt, in order of first vote. */
 export function voteSteps(evidence: Evidence, failover: RunFailover): Step[] {
-  const given = new Map<string, RunEvent[]>();
+  const votesByCandidate = new Map<string, RunEvent[]>();
   for (const event of evidence.story.byEvent.get('+vote-for-leader') ?? []) {
     const { candidate, epoch } = parseVote(event.message);
-    if (epoch !== failover.epoch || event.t < failover.tryAt - 5000 || event.t > endOf(failover)) continue;
-    const known = given.get(candidate);
-    if (known === undefined) given.set(candidate, [event]);
+    if (epoch !== failover.epoch || event.t < failover.tryAt - 5000 || event.t > electionEndOf(failover))
+      continue;
+    const known = votesByCandidate.get(candidate);
+    if (known === undefined) votesByCandidate.set(candidate, [event]);
     else known.push(event);
   }
-  return [...given].map(([candidate, votes]) => {
+  return [...votesByCandidate].map(([candidate, votes]) => {
     const voters = votes.map(({ node }) => node);
     const own = voters.includes(candidate);
     const others = voters.filter((voter) => voter !== candidate);
@@ -58,17 +59,17 @@ export function voteSteps(evidence: Evidence, failover: RunFailover): Step[] {
   });
 }
 
-function endOf(failover: RunFailover): number {
+function electionEndOf(failover: RunFailover): number {
   return failover.electedAt ?? failover.abortedAt ?? Number.POSITIVE_INFINITY;
 }
 
-function neededText({ quorum, peers }: MasterView): string {
-  const half = majority(peers.length + 1);
-  if (quorum > half) return `the quorum of ${quorum}, more than the majority of ${half}`;
+function votesNeededText({ quorum, peers }: MasterView): string {
+  const majorityCount = majority(peers.length + 1);
+  if (quorum > majorityCount) return `the quorum of ${quorum}, more than the majority of ${majorityCount}`;
   return `the majority of the ${peers.length + 1} Sentinels that it counts, itself and dead ones too`;
 }
 
-function countedVotes({ voters, votesNeeded, peers, quorum }: MasterView): Step['numbers'] {
+function voteNumbers({ voters, votesNeeded, peers, quorum }: MasterView): Step['numbers'] {
   return { votes: voters.length, needed: votesNeeded, voters: peers.length + 1, quorum };
 }
 
@@ -84,23 +85,25 @@ export function electedStep(evidence: Evidence, failover: RunFailover): Step | n
     });
   }
   if (view === undefined) {
-    const given = givenVotes(evidence, failover);
+    const voteCount = countLoggedVotes(evidence, failover);
     return step(electedAt, leader, `is elected leader of epoch ${epoch}`, {
-      because: given === 0 ? '' : `${count(given, 'vote')} given for it`,
+      because: voteCount === 0 ? '' : `${count(voteCount, 'vote')} given for it`,
       rule: 'S-ELECT-2',
-      numbers: { epoch, votesGiven: given },
+      numbers: { epoch, votesGiven: voteCount },
     });
   }
   const { voters, votesNeeded } = view;
   return step(electedAt, leader, `is elected: ${count(voters.length, 'vote')}, ${votesNeeded} needed`, {
-    because: `${list(voters)} voted for it; needed is ${neededText(view)}`,
+    because: `${list(voters)} voted for it; needed is ${votesNeededText(view)}`,
     rule: 'S-ELECT-2',
-    numbers: { epoch, ...countedVotes(view) },
+    numbers: { epoch, ...voteNumbers(view) },
   });
 }
 
-/** How many Sentinels said that they vote for the candidate; what reached it may be fewer. */
-function givenVotes(evidence: Evidence, { leader, epoch }: RunFailover): number {
+/**
+ * Returns the number of Sentinels that logged a vote for the leader. Fewer votes may have reached the leader.
+ */
+function countLoggedVotes(evidence: Evidence, { leader, epoch }: RunFailover): number {
   const voters = new Set<string>();
   for (const event of evidence.story.byEvent.get('+vote-for-leader') ?? []) {
     const vote = parseVote(event.message);
@@ -109,16 +112,18 @@ function givenVotes(evidence: Evidence, { leader, epoch }: RunFailover): number 
   return voters.size;
 }
 
-/** An attempt that ended without election: the count, who is missing, and when the next may start. */
+/**
+ * Returns the step for a lost election: the vote count, the missing votes and the earliest time of a retry.
+ */
 export function notElectedStep(evidence: Evidence, failover: RunFailover): Step {
   const { leader, abortedAt, epoch, master, tryAt } = failover;
   const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt!);
   if (view === undefined) return notElectedFromLog(evidence, failover);
   const { voters, votesNeeded, peers, electionTimeoutMs, nextAttemptAt } = view;
-  const cut = unreachable(view).filter((name) => !voters.includes(name));
+  const unreachablePeers = unreachable(view).filter((name) => !voters.includes(name));
   const reasons = [
-    `needed is ${neededText(view)}`,
-    ...(cut.length > 0 ? [`${list(cut)} cannot be reached`] : []),
+    `needed is ${votesNeededText(view)}`,
+    ...(unreachablePeers.length > 0 ? [`${list(unreachablePeers)} cannot be reached`] : []),
     ...peers.flatMap(({ name, vote, reachable }) => {
       if (!reachable || voters.includes(name)) return [];
       return [
@@ -136,7 +141,7 @@ export function notElectedStep(evidence: Evidence, failover: RunFailover): Step 
       rule: 'S-FSM-3',
       numbers: {
         epoch,
-        ...countedVotes(view),
+        ...voteNumbers(view),
         electionTimeoutMs,
         ...(nextAttemptAt === null ? {} : { notBeforeMs: nextAttemptAt }),
       },
@@ -144,13 +149,13 @@ export function notElectedStep(evidence: Evidence, failover: RunFailover): Step 
   );
 }
 
-/** When the Sentinel may try again. */
+/** Returns the clause that says when the Sentinel may try again, or an empty string if nothing delays it. */
 export function notBefore({ nextAttemptAt }: MasterView): string {
   return nextAttemptAt === null ? '' : `; it makes no other attempt before ${moment(nextAttemptAt)}`;
 }
 
 function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
-  const given = givenVotes(evidence, failover);
+  const voteCount = countLoggedVotes(evidence, failover);
   const sentinels = evidence.story.cast.sentinels.length;
   const quorum = quorumOf(evidence, failover.master);
   const timeout = failoverTimeoutOf(evidence, failover.master);
@@ -163,9 +168,9 @@ function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
     failover.leader,
     `gives up after ${span(failover.abortedAt! - failover.tryAt)}: not elected`,
     {
-      because: `${count(given, 'vote')} ${given === 1 ? 'is' : 'are'} in the log for it, of the ${Math.max(majority(sentinels), quorum ?? 0)} that ${sentinels} Sentinels need${next}`,
+      because: `${count(voteCount, 'vote')} ${voteCount === 1 ? 'is' : 'are'} in the log for it, of the ${Math.max(majority(sentinels), quorum ?? 0)} that ${sentinels} Sentinels need${next}`,
       rule: 'S-FSM-3',
-      numbers: { epoch: failover.epoch, votesGiven: given, sentinels },
+      numbers: { epoch: failover.epoch, votesGiven: voteCount, sentinels },
     },
   );
 }

@@ -1,4 +1,5 @@
-/** Spans in which a master was away, or was held for down by at least one Sentinel. */
+/** Finds the incidents of a master: periods in which it was unavailable or marked as down. */
+/** A period in which a master was unavailable, or marked as down (SDOWN) by at least one Sentinel. */
 
 import { isRepair, meaningOf } from '../../domain/document/actions/actions.ts';
 import type { RunAction } from '../../domain/document/runDocument.ts';
@@ -11,55 +12,55 @@ export interface Episode {
   readonly master: string;
   readonly host: string;
   readonly from: number;
-  /** Null: to the end of the run. */
+  /** Null if the incident lasts to the end of the run. */
   readonly until: number | null;
-  /** When the trouble itself was over; the last Sentinel may hold the node for down a little longer. */
-  readonly troubleUntil: number | null;
-  /** What was done to the node, in order; empty: nothing that the document tells. */
+  /** When the fault itself ended. The last Sentinel may keep the node marked as down a little longer. */
+  readonly faultUntil: number | null;
+  /** The faults and repairs of the node, in order. Empty if the run result records none. */
   readonly actions: readonly RunAction[];
-  /** What became of it, for a title: `was down`, `was frozen`, … */
-  readonly trouble: string;
-  /** Each time that a Sentinel held it for down. */
+  /** The node's condition for use in a title, such as `was down` or `was frozen`. */
+  readonly description: string;
+  /** Each period in which a Sentinel had the node marked as down. */
   readonly sdowns: readonly DownSpan[];
 }
 
-interface Trouble {
+interface Outage {
   readonly host: string;
   readonly from: number;
   readonly until: number | null;
-  readonly words: string;
-  readonly troubleUntil: number | null;
+  readonly description: string;
+  readonly faultUntil: number | null;
 }
 
-/** Troubles closer than this are one. */
-const NEAR_MS = 1000;
+/** Outages of the same node that are closer together than this are merged. */
+const MERGE_GAP_MS = 1000;
 
-/** The episodes of one master, in order. */
+/** Returns the incidents of one master, in order. */
 export function episodesOf(evidence: Evidence, master: string): Episode[] {
   const sdowns = downSpans(evidence.document.events).filter(
     ({ began, type, master: name }) => began.event === '+sdown' && type === 'master' && name === master,
   );
-  const troubles = [
-    ...faultTroubles(evidence, master),
-    ...stateTroubles(evidence, master),
-    ...sdowns.map(({ host, from, until }) => trouble(host, from, until, '')),
+  const outages = [
+    ...faultOutages(evidence, master),
+    ...stateOutages(evidence, master),
+    ...sdowns.map(({ host, from, until }) => createOutage(host, from, until, '')),
   ];
-  troubles.sort((a, b) => a.from - b.from);
-  const merged: Trouble[] = [];
-  for (const trouble of troubles) {
+  outages.sort((a, b) => a.from - b.from);
+  const merged: Outage[] = [];
+  for (const outage of outages) {
     const index = merged.findIndex(
-      ({ host, until }) => host === trouble.host && (until === null || trouble.from <= until + NEAR_MS),
+      ({ host, until }) => host === outage.host && (until === null || outage.from <= until + MERGE_GAP_MS),
     );
-    if (index < 0) merged.push(trouble);
-    else merged[index] = join(merged[index]!, trouble);
+    if (index < 0) merged.push(outage);
+    else merged[index] = mergeOutages(merged[index]!, outage);
   }
-  return merged.map(({ host, from, until, words, troubleUntil }) => ({
+  return merged.map(({ host, from, until, description, faultUntil }) => ({
     master,
     host,
     from,
     until,
-    trouble: words,
-    troubleUntil,
+    description,
+    faultUntil,
     actions: actionsOn(evidence, host, from, until ?? evidence.document.durationMs),
     sdowns: sdowns.filter(
       (span) => span.host === host && span.from >= from - 0.02 && span.from <= (until ?? Infinity),
@@ -67,68 +68,71 @@ export function episodesOf(evidence: Evidence, master: string): Episode[] {
   }));
 }
 
-function join(a: Trouble, b: Trouble): Trouble {
+function mergeOutages(a: Outage, b: Outage): Outage {
   const until = latest(a.until, b.until);
-  if (b.words === '') return { ...a, until };
-  if (a.words === '') {
-    const words = b.from - a.from < NEAR_MS ? b.words : `was held for down, then ${b.words}`;
-    return { ...a, until, words, troubleUntil: b.troubleUntil };
+  if (b.description === '') return { ...a, until };
+  if (a.description === '') {
+    const description =
+      b.from - a.from < MERGE_GAP_MS ? b.description : `was held for down, then ${b.description}`;
+    return { ...a, until, description, faultUntil: b.faultUntil };
   }
-  const words = a.words.endsWith(b.words) ? a.words : `${a.words}, then ${b.words}`;
-  return { ...a, until, words, troubleUntil: latest(a.troubleUntil, b.troubleUntil) };
+  const description = a.description.endsWith(b.description)
+    ? a.description
+    : `${a.description}, then ${b.description}`;
+  return { ...a, until, description, faultUntil: latest(a.faultUntil, b.faultUntil) };
 }
 
-/** Null: the end of the run. */
+/** Returns the later of two end times, where null stands for the end of the run. */
 function latest(a: number | null, b: number | null): number | null {
   return a === null || b === null ? null : Math.max(a, b);
 }
 
-function faultTroubles(evidence: Evidence, master: string): Trouble[] {
-  return evidence.document.actions.flatMap((action): Trouble[] => {
+function faultOutages(evidence: Evidence, master: string): Outage[] {
+  return evidence.document.actions.flatMap((action): Outage[] => {
     const host = masterNodeAt(evidence, master, action.t);
     if (host === null || !action.args.flat().includes(host)) return [];
-    if (action.do === 'command') return sleepTrouble(action, host);
+    if (action.do === 'command') return sleepOutages(action, host);
     const meaning = meaningOf(action);
     if (meaning?.effect !== 'fault') return [];
     const end = actionsOn(evidence, host, action.t, evidence.document.durationMs).find(
       (other) => isRepair(other) && other.do === meaning.endedBy,
     );
     const until = meaning.endedBy === null ? action.t : (end?.t ?? null);
-    return [trouble(host, action.t, until, awayWords(action, host, meaning.meanwhile))];
+    return [createOutage(host, action.t, until, faultDescription(action, host, meaning.meanwhile))];
   });
 }
 
-function trouble(host: string, from: number, until: number | null, words: string): Trouble {
-  return { host, from, until, words, troubleUntil: until };
+function createOutage(host: string, from: number, until: number | null, description: string): Outage {
+  return { host, from, until, description, faultUntil: until };
 }
 
-function awayWords(action: RunAction, host: string, meanwhile: string): string {
+function faultDescription(action: RunAction, host: string, condition: string): string {
   const others = action.args.filter((arg) => Array.isArray(arg) && !arg.includes(host)).flat();
-  return others.length === 0 ? meanwhile : `${meanwhile} from ${list(others.map(String))}`;
+  return others.length === 0 ? condition : `${condition} from ${list(others.map(String))}`;
 }
 
-/** DEBUG SLEEP freezes a server without any fault of the machine. */
-function sleepTrouble({ t, args, reply }: RunAction, host: string): Trouble[] {
-  const [node, ...words] = args.map(String);
-  const [, seconds] = /^DEBUG SLEEP ([\d.]+)$/i.exec(words.join(' ')) ?? [];
+/** Returns the outage caused by a DEBUG SLEEP command, which blocks a server without any machine fault. */
+function sleepOutages({ t, args, reply }: RunAction, host: string): Outage[] {
+  const [node, ...commandArgs] = args.map(String);
+  const [, seconds] = /^DEBUG SLEEP ([\d.]+)$/i.exec(commandArgs.join(' ')) ?? [];
   const isRefused = typeof reply === 'string' && reply !== 'OK';
   if (node !== host || seconds === undefined || isRefused) return [];
-  return [trouble(host, t, t + Number(seconds) * 1000, `slept for ${seconds} s (DEBUG SLEEP)`)];
+  return [createOutage(host, t, t + Number(seconds) * 1000, `slept for ${seconds} s (DEBUG SLEEP)`)];
 }
 
-/** What begins with one event of the master and ends with another. */
-const STATES = [
+/** States in which the master is unavailable: the start event, the end event and the description. */
+const UNAVAILABLE_STATES = [
   ['loading', 'loaded', 'was loading its data'],
   ['exited', 'ready', 'was down'],
 ] as const;
 
-function stateTroubles(evidence: Evidence, master: string): Trouble[] {
-  return STATES.flatMap(([began, ended, words]) =>
+function stateOutages(evidence: Evidence, master: string): Outage[] {
+  return UNAVAILABLE_STATES.flatMap(([began, ended, description]) =>
     (evidence.story.byEvent.get(began) ?? []).flatMap(({ t, node }) => {
       if (t < 0 || masterNodeAt(evidence, master, t) !== node) return [];
       const end = evidence.story.byEvent.get(ended)?.find((event) => event.node === node && event.t >= t);
       const until = end?.t ?? null;
-      return until !== null && until - t < NEAR_MS ? [] : [trouble(node, t, until, words)];
+      return until !== null && until - t < MERGE_GAP_MS ? [] : [createOutage(node, t, until, description)];
     }),
   );
 }

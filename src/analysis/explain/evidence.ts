@@ -1,4 +1,8 @@
-/** A run under examination: its document, and what was observed besides when it was simulated here. */
+/** The data that an explanation is based on, and queries on that data. */
+/**
+ * The run to explain: its run result and, if it was simulated here, the internal state observed during the
+ * run.
+ */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseQuorum, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
@@ -11,13 +15,13 @@ import type { MasterView } from './view.ts';
 export interface Evidence {
   readonly story: StoryContext;
   readonly document: ExplainableRun;
-  /** What was seen besides; null for a document alone. */
+  /** The observed internal state. Null if only a run result is available. */
   readonly run: ObservedRun | null;
 }
 
 export function evidenceInDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
-  const story = storyContext({ ...document, seed: document.seed ?? 0 }, deployment);
-  return { story, document, run: null };
+  const context = storyContext({ ...document, seed: document.seed ?? 0 }, deployment);
+  return { story: context, document, run: null };
 }
 
 const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
@@ -28,7 +32,7 @@ export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
   return { story: storyContext(run.document, prepared.scenario.deployment), document, run };
 }
 
-/** What this Sentinel knew at this event of its own. */
+/** Returns a Sentinel's view of a master at one of that Sentinel's own events. */
 export function viewAt(
   { run }: Evidence,
   node: string,
@@ -37,20 +41,20 @@ export function viewAt(
   t: number,
 ): MasterView | undefined {
   return run?.looks.findLast(
-    (look) =>
-      look.node === node &&
-      look.view.master === master &&
-      look.event === event &&
-      Math.abs(look.t - t) < 0.02,
+    (observation) =>
+      observation.node === node &&
+      observation.view.master === master &&
+      observation.event === event &&
+      Math.abs(observation.t - t) < 0.02,
   )?.view;
 }
 
-/** What Sentinels knew about this master in a span, in order. */
+/** Returns the observed Sentinel views of a master between `from` and `to`, in order. */
 export function looksIn({ run }: Evidence, master: string, from: number, to: number): Look[] {
   return (run?.looks ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
 }
 
-/** Names of the masters that are monitored, in order of appearance. */
+/** Returns the names of the monitored masters, in order of appearance. */
 export function mastersOf({ story, document }: Evidence): string[] {
   const names = new Set<string>();
   for (const sentinel of story.deployment?.sentinels ?? []) {
@@ -71,7 +75,10 @@ function isAboutInstance({ event, message }: RunEvent): boolean {
   return /^[+-]/.test(event) && INSTANCE_TYPES.has(message.slice(0, message.indexOf(' ')));
 }
 
-/** The node that the Sentinels named as master at a moment: by the first +switch-master of each change. */
+/**
+ * Returns the node that the Sentinels reported as master at time `t`. The first `+switch-master` of a
+ * failover counts as the change.
+ */
 export function masterNodeAt(evidence: Evidence, master: string, t: number): string | null {
   let node = firstMasterNode(evidence, master);
   for (const event of evidence.story.byEvent.get('+switch-master') ?? []) {
@@ -83,22 +90,24 @@ export function masterNodeAt(evidence: Evidence, master: string, t: number): str
 }
 
 function firstMasterNode({ story, document, run }: Evidence, master: string): string | null {
-  const seen = run?.looks.find(({ view }) => view.master === master && view.host !== '');
-  if (seen !== undefined) return seen.view.host;
+  const observation = run?.looks.find(({ view }) => view.master === master && view.host !== '');
+  if (observation !== undefined) return observation.view.host;
   for (const event of document.events) {
     if (event.event === '+switch-master') {
       const change = parseSwitch(event.message);
       if (change.master === master) return change.from;
     } else if (isAboutInstance(event)) {
-      const about = parseInstance(event.message);
-      if (about.master === master) return about.masterHost;
+      const instance = parseInstance(event.message);
+      if (instance.master === master) return instance.masterHost;
     }
   }
   const { masters } = story.cast;
   return masters.size === 1 ? [...masters][0]! : null;
 }
 
-/** What is known of a setting: from the configuration, the recording, or what events say of it. */
+/**
+ * Returns the quorum from the configuration, the recording or a `+odown` event. Null if none of them has it.
+ */
 export function quorumOf(evidence: Evidence, master: string): number | null {
   const known = monitored(evidence.story, master)?.quorum ?? evidence.document.settings.quorum;
   if (known !== null) return known;
@@ -118,7 +127,7 @@ export function failoverTimeoutOf(evidence: Evidence, master: string): number | 
   return monitored(evidence.story, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
 }
 
-/** Events of these names in a span, about anything, in order. */
+/** Returns the events with one of these names between `from` and `to`, on any node, in order. */
 export function eventsIn(
   { document }: Evidence,
   names: ReadonlySet<string>,

@@ -1,4 +1,4 @@
-/** Explains a run: every failover, every one that did not happen, every span of refused writes, every lost write. */
+/** Explains a run: failovers, missing failovers, client waits, refused writes and lost writes. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunFailover } from '../../domain/document/runDocument.ts';
@@ -16,17 +16,20 @@ import { isUnderWay } from './obstacle.ts';
 import { refusedFindings } from './refusedFinding.ts';
 import { waitFindings } from './waitFinding.ts';
 
-/** Simulates the run and explains it with what its Sentinels knew. */
+/** Simulates the run and explains it from the internal state of its Sentinels. */
 export function explainRun(prepared: PreparedRun, seed: number): Explanation {
   return explanationOf(evidenceOfRun(prepared, seed));
 }
 
-/** Explains what a run document proves, and says what it does not. */
+/** Explains a run from its run result alone, and lists the questions that the result cannot answer. */
 export function explainDocument(document: ExplainableRun, deployment?: Deployment): Explanation {
   return explanationOf(evidenceInDocument(document, deployment));
 }
 
-/** Why no replica was promoted, for each time that one was wanted; nothing of a master that was replaced. */
+/**
+ * Returns the reason for each incident or attempt without a promotion. Skips masters that had a successful
+ * failover.
+ */
 export function whyNoFailover({ findings }: Explanation): NoFailover[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
   const missed = findings.filter(
@@ -68,40 +71,41 @@ function explanationOf(evidence: Evidence): Explanation {
 
 function masterFindings(evidence: Evidence, master: string): Finding[] {
   const failovers = evidence.document.failovers.filter((failover) => failover.master === master);
-  // A master that is taken for its own replica is promoted in its own place, and nothing is won.
+  // A master that Sentinel also lists as its own replica can be promoted to replace itself, which is no
+  // success.
   const succeeded = failovers.filter(({ promotedAt, from, to }) => promotedAt !== null && to !== from);
-  const open = episodesOf(evidence, master).filter(
-    (episode) => !succeeded.some((failover) => belongs(failover, episode)),
+  const unresolved = episodesOf(evidence, master).filter(
+    (incident) => !succeeded.some((failover) => belongsTo(failover, incident)),
   );
-  const episodeOf = (failover: RunFailover) => open.find((episode) => belongs(failover, episode));
+  const incidentOf = (failover: RunFailover) => unresolved.find((incident) => belongsTo(failover, incident));
   const others = failovers.filter((failover) => !succeeded.includes(failover));
   return [
     ...succeeded.map((failover, index) =>
       failoverFinding(evidence, failover, succeeded[index + 1]?.tryAt ?? evidence.document.durationMs),
     ),
-    ...open.map((episode) =>
+    ...unresolved.map((incident) =>
       noFailoverFinding(
         evidence,
-        episode,
-        others.filter((failover) => episodeOf(failover) === episode),
+        incident,
+        others.filter((failover) => incidentOf(failover) === incident),
       ),
     ),
     ...others
-      .filter((failover) => episodeOf(failover) === undefined)
+      .filter((failover) => incidentOf(failover) === undefined)
       .map((failover) => attemptFinding(evidence, failover)),
   ].sort((a, b) => a.at - b.at);
 }
 
-/** A forced failover belongs to no episode: it needs none. */
-function belongs(failover: RunFailover, { host, from, until }: Episode): boolean {
+/** True if the failover attempt was triggered by the incident. A forced failover belongs to no incident. */
+function belongsTo(failover: RunFailover, { host, from, until }: Episode): boolean {
   if (failover.from !== host || failover.odownAt === null) return false;
   return failover.tryAt >= from && failover.tryAt <= (until ?? Number.POSITIVE_INFINITY) + 1000;
 }
 
 function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
   const { master, leader, epoch, outcome, tryAt, abortedAt } = failover;
-  const goesOn = isUnderWay(evidence, failover);
-  const end = goesOn ? 'under way when the run ends' : FAILOVER_OUTCOMES[outcome].ended;
+  const isInProgress = isUnderWay(evidence, failover);
+  const end = isInProgress ? 'under way when the run ends' : FAILOVER_OUTCOMES[outcome].ended;
   return {
     kind: 'attempt',
     subject: master,
@@ -109,7 +113,7 @@ function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
     at: tryAt,
     until: abortedAt,
     steps: attemptSteps(evidence, failover),
-    ahead: goesOn ? failoverAhead(evidence, master, true) : null,
+    ahead: isInProgress ? failoverAhead(evidence, master, true) : null,
     toChange: [],
     unknown: [],
   };

@@ -1,77 +1,89 @@
-/** An account of causes, as data: what `sentinelsim explain` prints, and its `--json`. Times in ms after time zero. */
+/**
+ * The data model of an explanation, which `sentinelsim explain` prints as text or with `--json`. Times are in
+ * ms after time zero.
+ */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { list } from '../../util/text/numbers.ts';
 
-/** One link of a chain of causes. */
+/** One step in a chain of causes. */
 export interface Step {
-  /** Null: holds for the whole span. */
+  /** Null if the step applies to the whole period of the finding. */
   readonly at: number | null;
-  /** Who did or saw it; null: nobody in particular. */
+  /** The node that acted or observed. Null if the step is not about a single node. */
   readonly node: string | null;
   readonly what: string;
-  /** Empty: needs no reason. */
+  /** The reason. Empty if the step needs none. */
   readonly because: string;
-  /** Id in the protocol references; null: no single rule. */
+  /** A rule id from docs/rules.md. Null if no single rule applies. */
   readonly rule: string | null;
-  /** What the sentence counts, by name, unit last. */
+  /** The numbers that the text mentions, by name. Names end with the unit. */
   readonly numbers: Readonly<Record<string, number>>;
 }
 
-/** What comes after the end of the run if nothing else is done: found by playing it on. */
+/**
+ * What happens after the end of the run if no further action is taken, found by continuing the simulation.
+ */
 export interface Ahead {
-  /** How far it was played. */
+  /** The time up to which the simulation was continued. */
   readonly until: number;
-  /** When the first of each kind comes after the end; null: not by then. */
+  /** The first time of each kind of event after the end of the run. Null if it does not occur by `until`. */
   readonly moments: Readonly<Partial<Record<'sdown' | 'attempt' | 'master' | 'write', number | null>>>;
   readonly text: string;
 }
 
-/** Why nothing ever takes the place of a master, for a reader who has never heard of Sentinel. */
+/**
+ * A configuration problem that prevents every failover of a master, worded for a reader who is new to
+ * Sentinel.
+ */
 export interface Lasting {
-  /** Follows "nobody takes over when it dies: ". */
+  /** The reason, as a clause that follows "nobody takes over when it dies: ". */
   readonly why: string;
-  /** Where it is to be changed. */
+  /** The place in the configuration to change. `mend` describes the fix. */
   readonly at: Position;
   readonly mend: string;
 }
 
 export type FindingKind =
-  /** A replica became the master. */
+  /** A replica was promoted to master. */
   | 'failover'
-  /** An attempt that came to nothing while another one succeeded, or none was called for; or one that still goes on. */
+  /**
+   * A failover attempt that is still in progress, or that failed while another succeeded or none was needed.
+   */
   | 'attempt'
-  /** The master was away, or held for down, and nothing took its place. */
+  /** The master was unavailable or marked as down, and no replica was promoted. */
   | 'no-failover'
   | 'refused-writes'
   | 'lost-writes'
-  /** A client had nothing for a while, and waited for somebody. */
+  /** A client was blocked for a long time, waiting for a reply, a connection or a message. */
   | 'waited';
 
 export interface Finding {
   readonly kind: FindingKind;
-  /** The master's name, or the client's. */
+  /** The name of the master or client. */
   readonly subject: string;
   readonly title: string;
   readonly at: number;
-  /** Null: lasts to the end of the run, or beyond. */
+  /** Null if the finding lasts to the end of the run or beyond. */
   readonly until: number | null;
   readonly steps: readonly Step[];
-  /** Null: the matter is closed, or the run cannot be played on. */
+  /**
+   * What happens after the end of the run. Null if the finding ended earlier or the run cannot be continued.
+   */
   readonly ahead: Ahead | null;
   readonly toChange: readonly string[];
-  /** Only where nobody took over: what stood in the way, in short. */
+  /** A summary of what prevented the failover. Only set for `no-failover`. */
   readonly obstacle?: string;
-  /** Only where nobody ever will. */
+  /** Only set if the configuration prevents every failover. */
   readonly lasting?: Lasting;
-  /** What cannot be told from what there is. */
+  /** Questions that the available data cannot answer. */
   readonly unknown: readonly string[];
 }
 
-/** What an account says of a master that nothing replaced. */
+/** The entry in a run report for a master that was not replaced. */
 export interface NoFailover {
   readonly master: string;
   readonly text: string;
-  /** What stood in the way, in short. */
+  /** A summary of what prevented the failover. */
   readonly because: string;
   readonly lasting: Lasting | null;
 }
@@ -83,12 +95,15 @@ export interface Explanation {
   readonly seed: number | null;
   readonly source: string;
   readonly durationMs: number;
-  /** `simulation`: every number is read from the simulated cluster; `document`: only from what a run document says. */
+  /**
+   * The source of the numbers: the state of the simulated cluster (`simulation`) or only a run result
+   * (`document`).
+   */
   readonly basis: 'simulation' | 'document';
   readonly findings: readonly Finding[];
 }
 
-/** A step with what most of them leave out. */
+/** Creates a step, with defaults for the reason, rule and numbers. */
 export function step(
   at: number | null,
   node: string | null,
@@ -105,7 +120,7 @@ export function step(
   };
 }
 
-/** What one or several did, in words that fit both. */
+/** Creates a step for one or more nodes. `what` must read correctly after a singular and a plural subject. */
 export function stepOf(
   at: number | null,
   nodes: readonly string[],
@@ -117,7 +132,7 @@ export function stepOf(
     : step(at, null, `${list(nodes)} ${what}`, rest);
 }
 
-/** By time; a step without one stays behind the step before it. */
+/** Sorts steps by time. A step without a time stays directly after its predecessor. */
 export function inOrder(steps: readonly Step[]): Step[] {
   let last = Number.NEGATIVE_INFINITY;
   const timed = steps.map((each) => {

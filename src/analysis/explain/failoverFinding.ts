@@ -1,4 +1,4 @@
-/** One attempt to fail over, told from its cause to its end. */
+/** Builds the finding for a failover, from its cause to its end. */
 
 import { isFault } from '../../domain/document/actions/actions.ts';
 import type { RunFailover } from '../../domain/document/runDocument.ts';
@@ -12,16 +12,20 @@ import { type Finding, inOrder, type Step, step } from './explanation.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
 import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
 
-/** A failover that made a replica the master. `until` ends the story: the next failover, or the run. */
+/**
+ * Returns the finding for a failover that promoted a replica.
+ * @param until The end of the period to cover: the next failover or the end of the run.
+ */
 export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
   const { master, from, to, leader, promotedAt, switchAt, odownAt } = failover;
   const { events, actions } = evidence.document;
   const { startAt, phases, switchAt: first } = phasesOf(failover, events, actions);
-  const began = actions.find(({ t, args }) => t === startAt && args.flat().includes(from));
-  const isCommand = odownAt === null || began?.do === 'command';
-  const start = isCommand ? 'the command' : began === undefined ? 'the first SDOWN' : 'the fault';
+  const startAction = actions.find(({ t, args }) => t === startAt && args.flat().includes(from));
+  const isCommand = odownAt === null || startAction?.do === 'command';
+  const start = isCommand ? 'the command' : startAction === undefined ? 'the first SDOWN' : 'the fault';
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(isFault);
-  const done = odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
+  const masterActions =
+    odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
   const duration = first === null ? '' : `: first +switch-master ${span(first - startAt)} after ${start}`;
   const detect = phases.find(({ name }) => name === 'detect')?.ms ?? 0;
   return {
@@ -31,35 +35,38 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
     at: startAt,
     until: switchAt,
     steps: inOrder([
-      ...done.map((action) => actionStep(action, from)),
+      ...masterActions.map((action) => actionStep(action, from)),
       ...companySteps(evidence, from, startAt, promotedAt ?? until),
       ...downSteps(evidence, failover),
       ...attemptSteps(evidence, failover),
       ...switchSteps(evidence, failover),
-      ...endSteps(evidence, failover),
+      ...unfinishedSteps(evidence, failover),
       ...oldMasterSteps(evidence, failover, until),
     ]),
     ahead: null,
     toChange: first === null ? [] : adviceFor(downAfterOf(evidence, master), detect, first - startAt),
-    unknown: evidence.run !== null ? [] : [UNKNOWN],
+    unknown: evidence.run !== null ? [] : [UNKNOWN_FROM_LOG],
   };
 }
 
-const UNKNOWN =
+const UNKNOWN_FROM_LOG =
   'the log shows neither the tests of the selection nor the times of INFO and PING: why this replica, and why just then, cannot be known from it';
 
-/** A fault that is seen at once is seen this long after down-after at the latest (S-SDOWN-2). */
-const SEEN_MS = 1500;
+/**
+ * Sentinel detects an immediately visible fault at most this long after down-after has passed (S-SDOWN-2).
+ */
+const DETECTION_SLACK_MS = 1500;
 
-/** What delayed the failover most, if something can be done about it. */
+/** Suggests a smaller down-after-milliseconds if that setting accounts for most of the failover time. */
 function adviceFor(downAfterMs: number | null, detectMs: number, totalMs: number): string[] {
-  if (downAfterMs === null || detectMs > downAfterMs + SEEN_MS || detectMs < 0.6 * totalMs) return [];
+  if (downAfterMs === null || detectMs > downAfterMs + DETECTION_SLACK_MS || detectMs < 0.6 * totalMs)
+    return [];
   return [
     `${span(detectMs)} of the ${span(totalMs)} is down-after-milliseconds (${setting(downAfterMs)}): a smaller value makes the failover that much faster, and pauses of that length look like deaths`,
   ];
 }
 
-/** The steps of the attempt itself, to election, selection and promotion, or to its abort. */
+/** Returns the steps of the attempt itself: election, replica selection and promotion, or the abort. */
 export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const elected = electedStep(evidence, failover);
   return inOrder([
@@ -82,7 +89,10 @@ function abortSteps(evidence: Evidence, failover: RunFailover): Step[] {
   return [step(abortedAt, leader, what, { because: `INFO never showed ${to} as a master`, rule: 'S-FSM-6' })];
 }
 
-/** SDOWN and ODOWN of the old master that were in force when the attempt began, or came before it ended. */
+/**
+ * Returns steps for the old master's SDOWN and ODOWN states that were active when the attempt began or during
+ * its election.
+ */
 function downSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { electedAt, abortedAt, tryAt, from, master } = failover;
   const end = (electedAt ?? abortedAt ?? tryAt) + 1100;
@@ -92,16 +102,16 @@ function downSteps(evidence: Evidence, failover: RunFailover): Step[] {
     .map(({ began }) => (began.event === '+sdown' ? sdownStep(evidence, began) : odownStep(evidence, began)));
 }
 
-/** How the failover was left when its leader did not bring it to an end. */
-function endSteps(evidence: Evidence, failover: RunFailover): Step[] {
+/** Explains a failover that its leader did not complete after the promotion. */
+function unfinishedSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { outcome, leader, to, promotedAt } = failover;
   if (outcome === 'completed') return [];
-  const gone = evidence.document.events.find(
-    ({ t, node, event }) => node === leader && t >= promotedAt! && ENDS.has(event),
+  const leaderExit = evidence.document.events.find(
+    ({ t, node, event }) => node === leader && t >= promotedAt! && PROCESS_END_EVENTS.has(event),
   );
-  if (gone !== undefined) {
+  if (leaderExit !== undefined) {
     return [
-      step(gone.t, leader, 'ends before its failover does', {
+      step(leaderExit.t, leader, 'ends before its failover does', {
         because: `the others hold ${to} for the master by its hellos, if one got through`,
         rule: 'S-HELLO-10',
       }),
@@ -118,4 +128,4 @@ function endSteps(evidence: Evidence, failover: RunFailover): Step[] {
   return [];
 }
 
-const ENDS = new Set(['exited', 'simulated-crash', 'ready']);
+const PROCESS_END_EVENTS = new Set(['exited', 'simulated-crash', 'ready']);

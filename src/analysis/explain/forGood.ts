@@ -1,4 +1,8 @@
-/** What stands in the way of every failover, whatever the seed: only another configuration helps. For `obstacle.ts`, which decides. */
+/** Detects configuration problems that prevent every failover of a master. */
+/**
+ * A problem that prevents every failover with any seed, so that only a configuration change helps.
+ * `obstacleOf` decides which check applies.
+ */
 import { listensLocally } from '../../../models/acl/door.ts';
 import { isNumeric } from '../../../models/network/address.ts';
 import { commandNames, commandOf } from '../../../models/renaming.ts';
@@ -14,35 +18,37 @@ import { ALIVE_MS } from './unseen.ts';
 import { knowsNobody, type MasterView } from './view.ts';
 
 export type PermanentBlocker =
-  /** Fewer Sentinels watch the master than its quorum asks for. */
+  /** Fewer Sentinels monitor the master than its quorum requires. */
   | 'few-sentinels'
-  /** Known Sentinels that are not there count when votes are counted. */
+  /** Known Sentinels that do not exist raise the number of votes needed for a majority. */
   | 'ghosts'
   | 'one-id'
   | 'strangers'
-  /** They let nobody in from other machines, each other neither. */
+  /** Protected mode makes the Sentinels refuse connections from other machines, including each other's. */
   | 'sentinels-protected'
   | 'sentinels-local'
-  /** They announce places at which they do not answer. */
+  /** The Sentinels announce addresses at which they cannot be reached. */
   | 'sentinels-elsewhere'
-  /** The master has never given the Sentinels but errors, or nothing at all. */
+  /**
+   * The master has only ever answered the Sentinels with errors, or not at all (this value and the next two).
+   */
   | 'refused'
   | 'user-refused'
   | 'unreachable'
-  /** They look for it where nobody is. */
+  /** The Sentinels monitor an address at which no server listens. */
   | 'nowhere'
   | 'watches-replica'
   | 'no-replica'
-  /** There are replicas, and they look for a master where none is. */
+  /** Replicas exist, but their `replicaof` address leads to no server. */
   | 'replicas-astray'
-  /** They do not have the password of their master. */
+  /** The replicas do not have the master's password. */
   | 'replicas-locked-out'
   | 'replicas-unknown'
-  /** Replicas announce names, and the Sentinels take addresses alone. */
+  /** The replicas announce hostnames, but the Sentinels accept only IP addresses. */
   | 'replicas-by-name'
-  /** What they announce leads to somebody else, or to nobody. */
+  /** The replicas announce addresses that lead to another node or to none. */
   | 'replicas-elsewhere'
-  /** They are seen at the address that the host has on the network. */
+  /** The Sentinels see the replicas at the Docker host's gateway address. */
   | 'replicas-behind-host'
   | 'replicas-refuse'
   | 'priority-0'
@@ -56,105 +62,131 @@ function serversOf({ story }: Evidence, { servers }: Group): RedisNode[] {
   return story.deployment!.redis.filter(({ name }) => servers.includes(name));
 }
 
-/** Why a master has no replica. */
-function aloneForGood({ story }: Evidence): PermanentBlocker {
+/** Returns the reason why a master has no replica. */
+function noReplicaBlocker({ story }: Evidence): PermanentBlocker {
   return astrayOf(story.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
 }
 
-/** Why too few Sentinels agree, by what the one knows that most agree with. */
+/**
+ * Returns the permanent reason why no quorum is reached, or null if there is none.
+ * @param view The view of the Sentinel with the most agreeing peers.
+ */
 export function quorumForGood(
   evidence: Evidence,
   view: MasterView,
-  episode: Episode,
+  incident: Episode,
 ): PermanentBlocker | null {
-  const group = groupOf(evidence, episode.master);
+  const group = groupOf(evidence, incident.master);
   if (group === undefined) return null;
-  if (isNowhere(evidence, group, episode.host)) return 'nowhere';
-  if (group.servers.length === 1) return aloneForGood(evidence);
+  if (monitorsUnusedAddress(evidence, group, incident.host)) return 'nowhere';
+  if (group.servers.length === 1) return noReplicaBlocker(evidence);
   if (view.quorum > group.sentinels.length) return 'few-sentinels';
-  const awayFrom = episode.actions[0]?.t ?? episode.from;
-  if (knowsNobody(view) && view.silentSince !== null && view.silentSince < awayFrom - ALIVE_MS) {
+  const faultAt = incident.actions[0]?.t ?? incident.from;
+  if (knowsNobody(view) && view.silentSince !== null && view.silentSince < faultAt - ALIVE_MS) {
     if (!view.answersWithErrors) return 'unreachable';
-    return monitored(evidence.story, episode.master)!.authUser === '' ? 'refused' : 'user-refused';
+    return monitored(evidence.story, incident.master)!.authUser === '' ? 'refused' : 'user-refused';
   }
-  const closed = closedForGood(evidence, group, view.quorum);
-  if (closed !== null) return closed;
+  const accessBlocker = findSentinelAccessBlocker(evidence, group, view.quorum);
+  if (accessBlocker !== null) return accessBlocker;
   if (view.peers.length + 1 >= view.quorum) return null;
-  return hasOneId(evidence, group) ? 'one-id' : 'strangers';
+  return shareOneId(evidence, group) ? 'one-id' : 'strangers';
 }
 
-/** Why none of the attempts to come will go better than the last one. */
+/**
+ * Returns `nowhere` if the Sentinels monitor an address without a server, so that later attempts fail too.
+ * Otherwise null.
+ */
 export function placeForGood(evidence: Evidence, { master, host }: Episode): PermanentBlocker | null {
   const group = groupOf(evidence, master);
-  return group !== undefined && isNowhere(evidence, group, host) ? 'nowhere' : null;
+  return group !== undefined && monitorsUnusedAddress(evidence, group, host) ? 'nowhere' : null;
 }
 
-/** `host`: as what the run tells of it. */
-function isNowhere({ story }: Evidence, { name, sentinels }: Group, host: string): boolean {
+/**
+ * True if all Sentinels of the group monitor an address at which no server listens.
+ * @param host The master's host as the run's events give it.
+ */
+function monitorsUnusedAddress({ story }: Evidence, { name, sentinels }: Group, host: string): boolean {
   const deployment = story.deployment!;
   if (deployment.redis.some((node) => node.name === host)) return false;
-  const own = deployment.sentinels.filter((sentinel) => sentinels.includes(sentinel.name));
-  return own.every((sentinel) => {
+  const groupSentinels = deployment.sentinels.filter((sentinel) => sentinels.includes(sentinel.name));
+  return groupSentinels.every((sentinel) => {
     const record = sentinel.config.masters.find((master) => master.name === name);
     return record !== undefined && nodeAt(record, sentinel.name, deployment.redis, deployment) === null;
   });
 }
 
-/** Why so many Sentinels can never agree: too few let another one in, or are where they say. */
-function closedForGood({ story }: Evidence, { sentinels }: Group, needed: number): PermanentBlocker | null {
+/**
+ * Returns the reason why `needed` Sentinels can never agree: too few accept remote connections or are
+ * reachable at their announced address. Null if enough are.
+ */
+function findSentinelAccessBlocker(
+  { story }: Evidence,
+  { sentinels }: Group,
+  needed: number,
+): PermanentBlocker | null {
   const deployment = story.deployment!;
-  const own = deployment.sentinels.filter(({ name }) => sentinels.includes(name));
-  if (mostInAgreement(own, deployment.wiring) >= needed) {
-    const found = foundByOthers(own, deployment).length;
-    const most = found === own.length ? found : found + 1;
-    return most >= needed ? null : 'sentinels-elsewhere';
+  const groupSentinels = deployment.sentinels.filter(({ name }) => sentinels.includes(name));
+  if (mostInAgreement(groupSentinels, deployment.wiring) >= needed) {
+    const reachableCount = foundByOthers(groupSentinels, deployment).length;
+    const maxAgreeing = reachableCount === groupSentinels.length ? reachableCount : reachableCount + 1;
+    return maxAgreeing >= needed ? null : 'sentinels-elsewhere';
   }
-  return own.some(({ config }) => listensLocally(config)) ? 'sentinels-local' : 'sentinels-protected';
+  return groupSentinels.some(({ config }) => listensLocally(config))
+    ? 'sentinels-local'
+    : 'sentinels-protected';
 }
 
-/** Who says hello with one's own id is nobody else (S-HELLO-4). */
-function hasOneId({ story }: Evidence, { sentinels }: Group): boolean {
-  const own = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
-  const ids = own.map(({ config }) => config.myId);
+/**
+ * True if all Sentinels of the group share one `myid`. A Sentinel ignores hellos that carry its own id
+ * (S-HELLO-4).
+ */
+function shareOneId({ story }: Evidence, { sentinels }: Group): boolean {
+  const groupSentinels = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
+  const ids = groupSentinels.map(({ config }) => config.myId);
   return ids[0] !== '' && ids.every((id) => id === ids[0]);
 }
 
-/** Why an attempt failed, as every other one will. */
+/**
+ * Returns the reason why this attempt failed if every other attempt will fail the same way. Otherwise null.
+ */
 export function attemptsForGood(evidence: Evidence, attempt: RunFailover): PermanentBlocker | null {
   const { master, from, outcome, leader, abortedAt } = attempt;
   const group = groupOf(evidence, master);
   if (group === undefined || abortedAt === null) return null;
-  if (isNowhere(evidence, group, from)) return 'nowhere';
-  if (outcome === 'replica-timeout') return isDisobeyed(evidence, group) ? 'disobeyed' : null;
+  if (monitorsUnusedAddress(evidence, group, from)) return 'nowhere';
+  if (outcome === 'replica-timeout') return isSlaveofRenamed(evidence, group) ? 'disobeyed' : null;
   if (outcome === 'not-elected') {
     const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt);
     if (view === undefined) return null;
     if (view.votesNeeded > group.sentinels.length) return 'ghosts';
-    return closedForGood(evidence, group, view.votesNeeded);
+    return findSentinelAccessBlocker(evidence, group, view.votesNeeded);
   }
   const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt);
-  return outcome === 'no-good-replica' && view !== undefined ? replicasForGood(evidence, group, view) : null;
+  return outcome === 'no-good-replica' && view !== undefined
+    ? findReplicaBlocker(evidence, group, view)
+    : null;
 }
 
-function replicasForGood(
+function findReplicaBlocker(
   evidence: Evidence,
   group: Group,
   { replicas }: MasterView,
 ): PermanentBlocker | null {
   if (replicas.length > 0) {
     if (replicas.every(({ slavePriority }) => slavePriority === 0)) return 'priority-0';
-    if (areElsewhere(evidence, group)) return 'replicas-elsewhere';
+    if (announceWrongAddresses(evidence, group)) return 'replicas-elsewhere';
     const { gateway } = evidence.story.deployment!.wiring;
-    // The port of a replica may be one that the host publishes for the master.
+    // A replica's port may be one that the host publishes for the master, so the replica appears under the
+    // master's name.
     if (replicas.every(({ name }) => name === gateway || name === group.master))
       return 'replicas-behind-host';
     return serversOf(evidence, group).every(
-      (node) => node.name === group.master || isLocked(evidence, group, node),
+      (node) => node.name === group.master || rejectsSentinelPassword(evidence, group, node),
     )
       ? 'replicas-refuse'
       : null;
   }
-  if (group.servers.length === 1) return aloneForGood(evidence);
+  if (group.servers.length === 1) return noReplicaBlocker(evidence);
   const servers = serversOf(evidence, group);
   const { config } = servers.find(({ name }) => name === group.master)!;
   if (config.replicaof !== null) return 'watches-replica';
@@ -164,22 +196,26 @@ function replicasForGood(
       (node.config.masteruser === '' && node.config.masterauth !== config.requirepass),
   );
   if (isLockedOut) return 'replicas-locked-out';
-  return areNamed(evidence, group, servers) ? 'replicas-by-name' : 'replicas-unknown';
+  return announceUnresolvedHostnames(evidence, group, servers) ? 'replicas-by-name' : 'replicas-unknown';
 }
 
-/** Sentinels look for a replica where it says that it is. */
-function areElsewhere({ story }: Evidence, { master, servers, sentinels }: Group): boolean {
+/** True if no replica is reachable at its announced address, which is where the Sentinels connect. */
+function announceWrongAddresses({ story }: Evidence, { master, servers, sentinels }: Group): boolean {
   const deployment = story.deployment!;
   const nodes = [...deployment.redis, ...deployment.sentinels];
   const replicas = deployment.redis.filter(({ name }) => servers.includes(name) && name !== master);
   return !replicas.some((replica) => answersWhereItSays(replica, sentinels[0], nodes, deployment));
 }
 
-/** S-HOST-1: what INFO says of a replica is no address. */
-function areNamed({ story }: Evidence, { master, sentinels }: Group, servers: readonly RedisNode[]): boolean {
-  const own = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
+/** True if all replicas announce hostnames and no Sentinel has resolve-hostnames enabled (S-HOST-1). */
+function announceUnresolvedHostnames(
+  { story }: Evidence,
+  { master, sentinels }: Group,
+  servers: readonly RedisNode[],
+): boolean {
+  const groupSentinels = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
   return (
-    own.every(({ config }) => !config.resolveHostnames) &&
+    groupSentinels.every(({ config }) => !config.resolveHostnames) &&
     servers.every(
       ({ name, config: { replicaAnnounceIp } }) =>
         name === master || (replicaAnnounceIp !== '' && !isNumeric(replicaAnnounceIp)),
@@ -187,8 +223,8 @@ function areNamed({ story }: Evidence, { master, sentinels }: Group, servers: re
   );
 }
 
-/** It asks for a password that the Sentinels do not have. */
-function isLocked({ story }: Evidence, { name }: Group, { config }: RedisNode): boolean {
+/** True if the server requires a password that the Sentinels do not have. */
+function rejectsSentinelPassword({ story }: Evidence, { name }: Group, { config }: RedisNode): boolean {
   const records = story.deployment!.sentinels.flatMap((sentinel) =>
     sentinel.config.masters.filter((master) => master.name === name),
   );
@@ -198,8 +234,8 @@ function isLocked({ story }: Evidence, { name }: Group, { config }: RedisNode): 
   );
 }
 
-/** No replica knows the command that makes it a master by the name that the Sentinels use. */
-function isDisobeyed(evidence: Evidence, group: Group): boolean {
+/** True if no replica knows SLAVEOF under the name that the Sentinels use, because of rename-command. */
+function isSlaveofRenamed(evidence: Evidence, group: Group): boolean {
   const { renamedCommands } = monitored(evidence.story, group.name)!;
   const replicas = serversOf(evidence, group).filter(({ name }) => name !== group.master);
   return replicas.every(

@@ -1,4 +1,7 @@
-/** The words for what stands in the way of every failover, without a term that a newcomer would have to look up. */
+/**
+ * The reason and the fix for each problem that prevents every failover, worded for readers who are new to
+ * Sentinel.
+ */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
@@ -12,200 +15,221 @@ import { monitored, type StoryContext } from './context.ts';
 import type { Lasting } from './explanation.ts';
 import type { PermanentBlocker } from './forGood.ts';
 
-interface Facts {
+interface BlockerContext {
   readonly deployment: Deployment;
   readonly group: Group;
   readonly record: MonitoredMaster;
 }
 
-interface Words {
-  /** Whose configuration is to be changed, and which line of it; a line that is missing is looked for where the node stands. */
-  readonly place: 'sentinel' | 'master' | 'replica';
+interface BlockerText {
+  /**
+   * The node whose configuration must change. `line` names the directive; if that line is missing, the node's
+   * own position is reported.
+   */
+  readonly nodeKind: 'sentinel' | 'master' | 'replica';
   readonly line?: string;
-  /** Follows "nobody takes over when it dies: ". */
-  readonly why: (facts: Facts) => string;
-  readonly mend: (facts: Facts) => string;
+  /** The reason, as a clause that follows "nobody takes over when it dies: ". */
+  readonly why: (blockerContext: BlockerContext) => string;
+  readonly fix: (blockerContext: BlockerContext) => string;
 }
 
-const FEWEST_SENTINELS = 3;
+const MIN_SENTINELS = 3;
 
-/** The replica that is most likely meant for this master, of those that look for theirs in vain. */
-function astrayFrom({
+/**
+ * Among the replicas whose `replicaof` leads to no server, returns the one most likely intended for this
+ * master.
+ */
+function findOrphanedReplica({
   deployment,
   group: { master },
-}: Pick<Facts, 'deployment' | 'group'>): RedisNode | undefined {
+}: Pick<BlockerContext, 'deployment' | 'group'>): RedisNode | undefined {
   const all = astrayOf(deployment);
   return all.find(({ config }) => master.includes(config.replicaof!.host)) ?? all[0];
 }
 
-/** How the first Sentinel of the group would find the master, or that of the replica that it takes for one. */
-function rightLine({ deployment, group, record }: Facts): string {
+/**
+ * Returns the correct `sentinel monitor` line for the group's first Sentinel. If the monitored node is a
+ * replica, the line names that replica's master.
+ */
+function correctMonitorLine({ deployment, group, record }: BlockerContext): string {
   const sentinel = deployment.sentinels.find(({ name }) => name === group.sentinels[0])!;
   const root = rootsOf(deployment).get(group.master);
   const master = deployment.redis.find(({ name }) => name === root)!;
   return monitorLine(sentinel, record, master, deployment);
 }
 
-/** `announcedPort` 0: the one that it listens on. */
-function announced(name: string, host: string | null, announcedPort: number, own: number): string {
-  const port = announcedPort || own;
-  const [said, real] = port === own ? [`${host}:${port}`, `${name}:${own}`] : [`port ${port}`, `port ${own}`];
-  return `${name} announces ${said}, and listens on ${real}`;
+/**
+ * Describes the mismatch between a node's announced and real address. An `announcedPort` of 0 means
+ * `ownPort`.
+ */
+function announcedAddressText(
+  name: string,
+  host: string | null,
+  announcedPort: number,
+  ownPort: number,
+): string {
+  const port = announcedPort || ownPort;
+  const [announcedText, realText] =
+    port === ownPort ? [`${host}:${port}`, `${name}:${ownPort}`] : [`port ${port}`, `port ${ownPort}`];
+  return `${name} announces ${announcedText}, and listens on ${realText}`;
 }
 
-/** Or do Sentinels that share a file note it there themselves? */
-function isIdWritten({ deployment, group }: Facts): boolean {
-  const own = deployment.sentinels.filter(({ name }) => group.sentinels.includes(name));
-  return own.some(({ lines }) => lines === undefined || lines.has('myid'));
+/**
+ * True if `myid` is set in the configuration. False if Sentinels that share a file write the id there
+ * themselves.
+ */
+function isIdConfigured({ deployment, group }: BlockerContext): boolean {
+  const groupSentinels = deployment.sentinels.filter(({ name }) => group.sentinels.includes(name));
+  return groupSentinels.some(({ lines }) => lines === undefined || lines.has('myid'));
 }
 
-const WORDS: Readonly<Record<PermanentBlocker, Words>> = {
+const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
   'few-sentinels': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: ({ group: { sentinels }, record: { quorum } }) =>
       `quorum ${quorum} needs ${inWords(quorum)} Sentinels, and there ${sentinels.length === 1 ? 'is' : 'are'} ${inWords(sentinels.length)}`,
-    mend: ({ group: { sentinels }, record: { quorum } }) =>
-      `Write quorum ${majority(sentinels.length)}, or run ${inWords(Math.max(FEWEST_SENTINELS, quorum))}.`,
+    fix: ({ group: { sentinels }, record: { quorum } }) =>
+      `Write quorum ${majority(sentinels.length)}, or run ${inWords(Math.max(MIN_SENTINELS, quorum))}.`,
   },
   ghosts: {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: () => 'its Sentinels wait for the votes of others that do not exist',
-    mend: () => 'Remove the known-sentinel lines of those.',
+    fix: () => 'Remove the known-sentinel lines of those.',
   },
   'one-id': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     line: 'myid',
-    why: (facts) =>
-      isIdWritten(facts)
+    why: (blockerContext) =>
+      isIdConfigured(blockerContext)
         ? 'its Sentinels have the same id, and take one another for themselves'
         : 'its Sentinels write into one file, find the same id there, and take one another for themselves',
-    mend: (facts) =>
-      isIdWritten(facts)
+    fix: (blockerContext) =>
+      isIdConfigured(blockerContext)
         ? 'Remove the line sentinel myid everywhere: each then makes its own.'
         : 'Give each Sentinel a folder with a configuration file of its own.',
   },
   strangers: {
-    place: 'master',
+    nodeKind: 'master',
     why: () => 'its Sentinels do not know one another',
-    mend: ({ group }) => `They meet on ${group.master}: let them PUBLISH and SUBSCRIBE there.`,
+    fix: ({ group }) => `They meet on ${group.master}: let them PUBLISH and SUBSCRIBE there.`,
   },
   'sentinels-protected': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     line: 'protected-mode',
     why: () => 'its Sentinels let nobody in from other machines, so that they cannot agree',
-    mend: () => 'Write protected-mode no in the configuration of each Sentinel.',
+    fix: () => 'Write protected-mode no in the configuration of each Sentinel.',
   },
   'sentinels-local': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     line: 'bind',
     why: () => 'its Sentinels listen to their own machines alone, so that they cannot agree',
-    mend: () => 'Remove the line bind from the configuration of each Sentinel.',
+    fix: () => 'Remove the line bind from the configuration of each Sentinel.',
   },
   'sentinels-elsewhere': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     line: 'announce-port',
     why: ({ deployment, group }) => {
-      const own = deployment.sentinels.filter(({ name }) => group.sentinels.includes(name));
-      const found = foundByOthers(own, deployment);
-      const { name, config } = own.find((sentinel) => !found.includes(sentinel))!;
+      const groupSentinels = deployment.sentinels.filter(({ name }) => group.sentinels.includes(name));
+      const reachable = foundByOthers(groupSentinels, deployment);
+      const { name, config } = groupSentinels.find((sentinel) => !reachable.includes(sentinel))!;
       const { announceIp, announcePort, port } = config;
-      return `its Sentinels do not find one another: ${announced(name, announceIp, announcePort, port)}`;
+      return `its Sentinels do not find one another: ${announcedAddressText(name, announceIp, announcePort, port)}`;
     },
-    mend: () => 'Let each announce its own address and port, or none.',
+    fix: () => 'Let each announce its own address and port, or none.',
   },
   refused: {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: () => 'it refuses its Sentinels, who do not have its password',
-    mend: ({ group }) => `Write it in a line sentinel auth-pass ${group.name}.`,
+    fix: ({ group }) => `Write it in a line sentinel auth-pass ${group.name}.`,
   },
   'user-refused': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: ({ record }) => `it refuses its Sentinels, who come as the user ${record.authUser}`,
-    mend: ({ group }) => `Look at the password and the rights of this user on ${group.master}.`,
+    fix: ({ group }) => `Look at the password and the rights of this user on ${group.master}.`,
   },
   unreachable: {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: ({ record: { host, port } }) => `its Sentinels cannot reach it at ${host}:${port}`,
-    mend: ({ group }) => `Look at bind, protected-mode and the network of ${group.master}.`,
+    fix: ({ group }) => `Look at bind, protected-mode and the network of ${group.master}.`,
   },
   nowhere: {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: ({ record: { host, port } }) =>
       `its Sentinels look for it at ${host}:${port}, where no Redis answers them`,
-    mend: (facts) => `Write ${rightLine(facts)}.`,
+    fix: (blockerContext) => `Write ${correctMonitorLine(blockerContext)}.`,
   },
   'watches-replica': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: () => 'its Sentinels take it for the master, and it is a replica',
-    mend: (facts) => `Write ${rightLine(facts)}.`,
+    fix: (blockerContext) => `Write ${correctMonitorLine(blockerContext)}.`,
   },
   'no-replica': {
-    place: 'master',
+    nodeKind: 'master',
     why: () => 'no other server has its data',
-    mend: ({ deployment, group: { master, sentinels }, record: { quorum } }) =>
-      `Run one on another machine with ${inNamesOf([deployment.redis.find(({ name }) => name === master)?.server], 'replicaof')} ${master}${quorum > sentinels.length ? `, and ${inWords(Math.max(FEWEST_SENTINELS, quorum))} Sentinels` : ''}.`,
+    fix: ({ deployment, group: { master, sentinels }, record: { quorum } }) =>
+      `Run one on another machine with ${inNamesOf([deployment.redis.find(({ name }) => name === master)?.server], 'replicaof')} ${master}${quorum > sentinels.length ? `, and ${inWords(Math.max(MIN_SENTINELS, quorum))} Sentinels` : ''}.`,
   },
   'replicas-astray': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'replicaof',
-    why: (facts) => {
-      const { name, config } = astrayFrom(facts)!;
+    why: (blockerContext) => {
+      const { name, config } = findOrphanedReplica(blockerContext)!;
       const { host, port } = config.replicaof!;
       return `no other server has its data, and ${name} looks for a master at ${host}:${port} in vain`;
     },
-    mend: ({ group }) =>
+    fix: ({ group }) =>
       `Name ${group.master} in the replicaof of its replicas, and put them on one network with it.`,
   },
   'replicas-locked-out': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'masterauth',
     why: () => 'no replica has its password, so none has its data',
-    mend: () => 'Write it as masterauth in the configuration of each.',
+    fix: () => 'Write it as masterauth in the configuration of each.',
   },
   'replicas-unknown': {
-    place: 'master',
+    nodeKind: 'master',
     why: () => 'its Sentinels know no replica',
-    mend: ({ group }) => `They ask ${group.master} by INFO: look whether it answers them, and names one.`,
+    fix: ({ group }) => `They ask ${group.master} by INFO: look whether it answers them, and names one.`,
   },
   'replicas-by-name': {
-    place: 'sentinel',
+    nodeKind: 'sentinel',
     why: () => 'its replicas announce names, and its Sentinels take addresses alone',
-    mend: () => 'Write sentinel resolve-hostnames yes, first of all lines.',
+    fix: () => 'Write sentinel resolve-hostnames yes, first of all lines.',
   },
   'replicas-elsewhere': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'replica-announce-port',
     why: ({ deployment, group }) => {
       const { name, config } = deployment.redis.find(
         (node) => group.servers.includes(node.name) && node.name !== group.master,
       )!;
-      return announced(name, config.replicaAnnounceIp, config.replicaAnnouncePort, config.port);
+      return announcedAddressText(name, config.replicaAnnounceIp, config.replicaAnnouncePort, config.port);
     },
-    mend: () => 'Let each replica announce its own address and port.',
+    fix: () => 'Let each replica announce its own address and port.',
   },
   'replicas-behind-host': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'replicaof',
     why: () => "its replicas come by way of the host, and its Sentinels take the host's address for theirs",
-    mend: ({ group: { master } }) =>
+    fix: ({ group: { master } }) =>
       `Name ${master} in their replicaof, or write replica-announce-ip and replica-announce-port for each.`,
   },
   'replicas-refuse': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'requirepass',
     why: () => 'every replica has another password than the Sentinels',
-    mend: () => 'Give all servers the same.',
+    fix: () => 'Give all servers the same.',
   },
   'priority-0': {
-    place: 'replica',
+    nodeKind: 'replica',
     line: 'replica-priority',
     why: () => 'every replica has replica-priority 0, which forbids it',
-    mend: () => 'Give one of them a greater number.',
+    fix: () => 'Give one of them a greater number.',
   },
   disobeyed: {
-    place: 'replica',
+    nodeKind: 'replica',
     why: () => 'no replica knows SLAVEOF by the name that the Sentinels use',
-    mend: ({ group }) => `Let it have its name, or write sentinel rename-command ${group.name}.`,
+    fix: ({ group }) => `Let it have its name, or write sentinel rename-command ${group.name}.`,
   },
 };
 
@@ -214,17 +238,20 @@ function positionOf({ redis, sentinels }: Deployment, name: string, line: string
   return node.lines?.get(line) ?? node.at;
 }
 
-export function lastingOf(story: StoryContext, master: string, reason: PermanentBlocker): Lasting {
-  const deployment = story.deployment!;
+export function lastingOf(context: StoryContext, master: string, reason: PermanentBlocker): Lasting {
+  const deployment = context.deployment!;
   const group = groupsOf(deployment).find(({ name }) => name === master)!;
-  const facts = { deployment, group, record: monitored(story, master)! };
-  const { place, line = master, why, mend } = WORDS[reason];
+  const blockerContext = { deployment, group, record: monitored(context, master)! };
+  const { nodeKind, line = master, why, fix } = BLOCKER_TEXTS[reason];
   const node = {
     sentinel: group.sentinels[0]!,
     master: group.master,
-    replica: group.servers.find((name) => name !== group.master) ?? astrayFrom(facts)?.name ?? group.master,
-  }[place];
-  return { why: why(facts), at: positionOf(deployment, node, line), mend: mend(facts) };
+    replica:
+      group.servers.find((name) => name !== group.master) ??
+      findOrphanedReplica(blockerContext)?.name ??
+      group.master,
+  }[nodeKind];
+  return { why: why(blockerContext), at: positionOf(deployment, node, line), mend: fix(blockerContext) };
 }
 
 export const FIXED_ADDRESSES =

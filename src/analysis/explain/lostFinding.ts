@@ -1,4 +1,7 @@
-/** Why acknowledged writes are not on the master at the end, grouped by who took them, when and why. */
+/**
+ * Explains why acknowledged writes are missing on the final master, grouped by acknowledging node, time and
+ * reason.
+ */
 import type { LostWrite } from '../../domain/document/lostWrites.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
 import { lossWords } from '../../domain/document/words.ts';
@@ -6,14 +9,14 @@ import { between, count, span } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step } from './explanation.ts';
 
-/** Losses of a client; empty when it lost nothing. */
+/** Returns the finding for a client's lost writes, or an empty list if it lost none. */
 export function lostFindings(evidence: Evidence, client: RunClient): Finding[] {
   const { lost } = client;
   if (lost === null || lost.count === 0) return [];
-  const each = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;
-  const steps = each === null ? stepsFromCounts(client) : groupsOf(each).map(groupStep);
-  const last = each?.at(-1)?.t ?? lost.last;
-  const cures = Object.keys(lost.reasons).map((reason) => lossWords(reason).cure);
+  const lostWrites = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;
+  const steps = lostWrites === null ? stepsFromCounts(client) : groupLosses(lostWrites).map(groupStep);
+  const last = lostWrites?.at(-1)?.t ?? lost.last;
+  const fixes = Object.keys(lost.reasons).map((reason) => lossWords(reason).fix);
   return [
     {
       kind: 'lost-writes',
@@ -23,16 +26,16 @@ export function lostFindings(evidence: Evidence, client: RunClient): Finding[] {
       until: last,
       steps,
       ahead: null,
-      toChange: [...new Set(cures.filter((cure) => cure !== ''))],
+      toChange: [...new Set(fixes.filter((fix) => fix !== ''))],
       unknown:
-        each === null && Object.keys(lost.reasons).length === 0
+        lostWrites === null && Object.keys(lost.reasons).length === 0
           ? ['the document does not say why they were lost']
           : [],
     },
   ];
 }
 
-interface Group {
+interface LossGroup {
   readonly by: string;
   readonly reason: string;
   readonly first: number;
@@ -40,9 +43,9 @@ interface Group {
   writes: number;
 }
 
-/** Losses in a row on one node for one reason. */
-function groupsOf(lost: readonly LostWrite[]): Group[] {
-  const groups: Group[] = [];
+/** Groups consecutive lost writes that have the same node and reason. */
+function groupLosses(lost: readonly LostWrite[]): LossGroup[] {
+  const groups: LossGroup[] = [];
   for (const { t, by, reason } of lost) {
     const last = groups.at(-1);
     if (last !== undefined && last.by === by && last.reason === reason) {
@@ -53,7 +56,7 @@ function groupsOf(lost: readonly LostWrite[]): Group[] {
   return groups;
 }
 
-function groupStep({ by, reason, first, last, writes }: Group): Step {
+function groupStep({ by, reason, first, last, writes }: LossGroup): Step {
   const { because, rule } = lossWords(reason);
   const when = writes === 1 ? '' : `, acknowledged within ${span(last - first)} (${between(first, last)})`;
   return step(first, by, `took ${count(writes, 'write')} that ${writes === 1 ? 'is' : 'are'} lost${when}`, {
@@ -65,8 +68,8 @@ function groupStep({ by, reason, first, last, writes }: Group): Step {
 
 function stepsFromCounts({ lost }: RunClient): Step[] {
   const { count: writes = 0, first = null, last = null, reasons = {} } = lost ?? {};
-  const given = Object.entries(reasons);
-  if (given.length === 0) {
+  const reasonCounts = Object.entries(reasons);
+  if (reasonCounts.length === 0) {
     const when = first === null || last === null ? '' : `, acknowledged ${between(first, last)}`;
     return [
       step(first, null, `${count(writes, 'write')} that the master does not have at the end${when}`, {
@@ -74,7 +77,7 @@ function stepsFromCounts({ lost }: RunClient): Step[] {
       }),
     ];
   }
-  return given.map(([reason, times]) => {
+  return reasonCounts.map(([reason, times]) => {
     const { because, rule } = lossWords(reason);
     const numbers = { writes: times };
     return step(first, null, `${count(times, 'write')} lost`, {

@@ -1,4 +1,4 @@
-/** A master was away, or held for down, and nothing took its place. */
+/** Builds the finding for a master that was unavailable or marked as down and was not replaced. */
 import { parseDelay, parseInstance } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
 import { list, moment, span } from '../../util/text/numbers.ts';
@@ -11,55 +11,58 @@ import { attemptSteps } from './failoverFinding.ts';
 import { lastingOf } from './forGoodWords.ts';
 import { obstacleOf } from './obstacle.ts';
 
-/** An episode without a failover that succeeded; `attempts` are those that were made in it. */
+/**
+ * Returns the finding for an incident without a successful failover. `attempts` are the attempts made during
+ * it.
+ */
 export function noFailoverFinding(
   evidence: Evidence,
-  episode: Episode,
+  incident: Episode,
   attempts: readonly RunFailover[],
 ): Finding {
-  const { master, host, from, until, sdowns } = episode;
+  const { master, host, from, until, sdowns } = incident;
   const end = until ?? evidence.document.durationMs;
-  const isHeldForDown = sdowns.some((sdown) => sdown.until === null);
-  const ahead = until === null ? failoverAhead(evidence, master, isHeldForDown) : null;
-  const obstacle = obstacleOf({ evidence, episode, attempts, ahead });
+  const isMarkedDown = sdowns.some((sdown) => sdown.until === null);
+  const prediction = until === null ? failoverAhead(evidence, master, isMarkedDown) : null;
+  const obstacle = obstacleOf({ evidence, episode: incident, attempts, ahead: prediction });
   const steps = [
-    ...episode.actions.map((action) => actionStep(action, host)),
+    ...incident.actions.map((action) => actionStep(action, host)),
     ...companySteps(evidence, host, from, end),
-    ...loadingSteps(evidence, episode),
+    ...loadingSteps(evidence, incident),
     ...sdowns.map(({ began }) => sdownStep(evidence, began)),
-    ...odownSteps(evidence, episode),
+    ...odownSteps(evidence, incident),
     ...attempts.flatMap((attempt) => attemptSteps(evidence, attempt)),
-    ...heldBackSteps(evidence, episode, attempts),
+    ...delayedAttemptSteps(evidence, incident, attempts),
     ...obstacle.steps,
   ];
   return {
     kind: 'no-failover',
     subject: master,
-    title: `${titleOf(evidence, episode)}: ${obstacle.words}`,
+    title: `${titleOf(evidence, incident)}: ${obstacle.words}`,
     at: from,
     until,
     steps: inOrder(steps),
-    ahead,
+    ahead: prediction,
     toChange: obstacle.toChange,
     obstacle: obstacle.words,
     ...(obstacle.forGood ? { lasting: lastingOf(evidence.story, master, obstacle.forGood) } : {}),
-    unknown: evidence.run === null ? unknownIn(evidence, episode, attempts) : [],
+    unknown: evidence.run === null ? openQuestions(evidence, incident, attempts) : [],
   };
 }
 
-function titleOf(evidence: Evidence, episode: Episode): string {
-  const { master, host, from, troubleUntil: until, trouble, sdowns } = episode;
+function titleOf(evidence: Evidence, incident: Episode): string {
+  const { master, host, from, faultUntil: until, description, sdowns } = incident;
   const length = (until ?? evidence.document.durationMs) - from;
   const when = until === null ? `from ${moment(from)} on` : `from ${moment(from)} to ${moment(until)}`;
-  const holders = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
-  const words = trouble === '' ? `was held for down by ${list(holders)}` : trouble;
-  return `${master}: no failover in ${span(length)}, although ${host} ${words} ${when}`;
+  const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
+  const condition = description === '' ? `was held for down by ${list(sdownSentinels)}` : description;
+  return `${master}: no failover in ${span(length)}, although ${host} ${condition} ${when}`;
 }
 
-/** -LOADING is a valid answer to PING. */
+/** Returns steps for the master loading its data. Sentinel counts -LOADING as a valid reply to PING. */
 function loadingSteps(evidence: Evidence, { host, from, until }: Episode): Step[] {
   const end = until ?? evidence.document.durationMs;
-  return eventsIn(evidence, LOADS, from - 1, end)
+  return eventsIn(evidence, LOADING_EVENTS, from - 1, end)
     .filter(({ node }) => node === host)
     .map(({ t, event }) =>
       event === 'loaded'
@@ -71,32 +74,39 @@ function loadingSteps(evidence: Evidence, { host, from, until }: Episode): Step[
     );
 }
 
-const LOADS = new Set(['loading', 'loaded']);
+const LOADING_EVENTS = new Set(['loading', 'loaded']);
 
 function odownSteps(evidence: Evidence, { master, host, from, until }: Episode): Step[] {
-  return eventsIn(evidence, ODOWN, from, until ?? evidence.document.durationMs)
+  return eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs)
     .filter(({ message }) => {
-      const about = parseInstance(message);
-      return about.master === master && about.host === host;
+      const instance = parseInstance(message);
+      return instance.master === master && instance.host === host;
     })
     .map((event) => odownStep(evidence, event));
 }
 
-const ODOWN = new Set(['+odown']);
+const ODOWN_EVENTS = new Set(['+odown']);
 
-/** ODOWN, but the last attempt or vote was too recent; one step for all that wait since the same attempt. */
-function heldBackSteps(evidence: Evidence, episode: Episode, attempts: readonly RunFailover[]): Step[] {
-  const { from, until, host } = episode;
+/**
+ * Explains attempts that were delayed despite ODOWN because the last attempt or vote was too recent.
+ * Sentinels that wait because of the same attempt share a step.
+ */
+function delayedAttemptSteps(
+  evidence: Evidence,
+  incident: Episode,
+  attempts: readonly RunFailover[],
+): Step[] {
+  const { from, until, host } = incident;
   const groups = new Map<RunFailover | undefined, RunEvent[]>();
-  for (const event of eventsIn(evidence, DELAYED, from, until ?? evidence.document.durationMs)) {
+  for (const event of eventsIn(evidence, DELAY_EVENTS, from, until ?? evidence.document.durationMs)) {
     const before = attempts.findLast(({ tryAt }) => tryAt <= event.t);
-    // The abort of the own attempt has said so already.
+    // The abort step of the Sentinel's own attempt already mentions the delay.
     if (parseDelay(event.message) === null || before?.leader === event.node) continue;
     groups.set(before, [...(groups.get(before) ?? []), event]);
   }
   return [...groups.values()].map((events) => {
-    const who = events.map(({ node, message }) => `by ${node} before ${moment(Number(message))}`);
-    return step(events[0]!.t, null, `no attempt to replace ${host} ${list(who)}`, {
+    const delays = events.map(({ node, message }) => `by ${node} before ${moment(Number(message))}`);
+    return step(events[0]!.t, null, `no attempt to replace ${host} ${list(delays)}`, {
       because: '2 × failover-timeout have to pass after an attempt, or a vote for another',
       rule: 'S-START-2',
       numbers: { notBeforeMs: Math.min(...events.map(({ message }) => Number(message))) },
@@ -104,11 +114,11 @@ function heldBackSteps(evidence: Evidence, episode: Episode, attempts: readonly 
   });
 }
 
-const DELAYED = new Set(['next-failover-delay']);
+const DELAY_EVENTS = new Set(['next-failover-delay']);
 
-function unknownIn(evidence: Evidence, episode: Episode, attempts: readonly RunFailover[]): string[] {
-  const { master, host, sdowns } = episode;
-  const silent = evidence.story.cast.sentinels.filter(
+function openQuestions(evidence: Evidence, incident: Episode, attempts: readonly RunFailover[]): string[] {
+  const { master, host, sdowns } = incident;
+  const withoutSdown = evidence.story.cast.sentinels.filter(
     (name) => !sdowns.some(({ sentinel }) => sentinel === name),
   );
   const missing = [
@@ -118,7 +128,9 @@ function unknownIn(evidence: Evidence, episode: Episode, attempts: readonly RunF
   ];
   const has = (outcome: RunFailover['outcome']) => attempts.some((attempt) => attempt.outcome === outcome);
   return [
-    ...(silent.length > 0 ? [`the log does not show why ${list(silent)} did not hold ${host} for down`] : []),
+    ...(withoutSdown.length > 0
+      ? [`the log does not show why ${list(withoutSdown)} did not hold ${host} for down`]
+      : []),
     ...(has('no-good-replica') ? ['the log does not show which test each replica failed'] : []),
     ...(has('not-elected')
       ? ['the log does not show which votes reached a candidate, nor whom it could not reach']

@@ -1,4 +1,7 @@
-/** Watches a run from outside: what Sentinels knew when they acted, and each client's writes one by one. */
+/**
+ * Simulates a run and records what its run result lacks: each Sentinel's state when it acted, and each
+ * client's individual writes and waits.
+ */
 import type { ClientSpec, WriteRecord } from '../../../models/client/state.ts';
 import { wantedBy } from '../../../models/client/tasks.ts';
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
@@ -21,20 +24,25 @@ import { Ear, overheard, type Wait } from './overhear.ts';
 import { type ServerRefusal, serverRefusals } from './serverRefusals.ts';
 import { type MasterView, masterView, type Reader } from './view.ts';
 
-/** What a Sentinel knew at an event of its own, before the event took effect. */
+/**
+ * A Sentinel's view of a master at one instant. At an event, the view is taken before the event takes effect.
+ */
 export interface Look {
   readonly t: number;
   readonly node: string;
-  /** The event; `action` just before something of the timeline, `probe` every so often, `end` at the end of the run. */
+  /**
+   * The trigger: an event name, `action` just before a timeline action, `probe` for a periodic sample, or
+   * `end` at the end of the run.
+   */
   readonly event: string;
   readonly view: MasterView;
 }
 
-/** Writes in a row that were not acknowledged. */
+/** Consecutive writes that were not acknowledged. */
 export interface UnacknowledgedSpan {
-  /** The acknowledgement before; null: there was none. */
+  /** The time of the preceding acknowledgement, or null if there was none. */
   readonly from: number | null;
-  /** The acknowledgement after; null: none to the end. */
+  /** The time of the next acknowledgement, or null if none came before the end of the run. */
   readonly to: number | null;
   readonly writes: number;
 }
@@ -42,7 +50,7 @@ export interface UnacknowledgedSpan {
 export interface ClientObservation {
   readonly name: string;
   readonly spans: readonly UnacknowledgedSpan[];
-  /** Null without one live master at the end. */
+  /** The client's lost writes. Null unless exactly one live master exists at the end. */
   readonly lost: readonly LostWrite[] | null;
 }
 
@@ -55,55 +63,63 @@ export interface ObservedRun extends RunStory {
   /** In order of time. */
   readonly looks: readonly Look[];
   readonly refusals: readonly ServerRefusal[];
-  /** Client → its long waits, over each of its connections. */
+  /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
   readonly plans: readonly ClientPlan[];
-  /** What a client would have seen, were it this one. */
+  /**
+   * Reruns the simulation with this plan in endpoint of the client of the same name, and returns that client's
+   * result.
+   */
   seenBy(client: ClientPlan): RunClient;
-  /** The same run, played on after its end with nothing else done. */
+  /** Continues the same run past its end without further actions, and returns the longer result. */
   later(): RunStory;
 }
 
-/** A long wait, with names for places and ms after time zero. */
+/** A long wait of a client, with node names instead of addresses and times in ms after time zero. */
 export interface ClientWait extends Omit<Wait, 'fromUs' | 'untilUs'> {
   readonly from: number;
   readonly until: number | null;
 }
 
-function waitsHeard({ cluster, zeroUs }: Simulation, ears: ReadonlyMap<string, Ear>): ObservedRun['waits'] {
+function collectClientWaits(
+  { cluster, zeroUs }: Simulation,
+  trackers: ReadonlyMap<string, Ear>,
+): ObservedRun['waits'] {
   const { world, scenario } = cluster;
-  const nodeNoted = notedIn(cluster);
-  const named = (place: string, client: string) => nodeNoted(place, client) ?? place;
-  const told = (client: string) => (wait: Wait) => {
+  const nodeAtEndpoint = notedIn(cluster);
+  const nodeNameOf = (endpoint: string, client: string) => nodeAtEndpoint(endpoint, client) ?? endpoint;
+  const toClientWait = (client: string) => (wait: Wait) => {
     const { fromUs, untilUs, awaited, by } = wait;
     return {
       ...wait,
       from: toMs(fromUs - zeroUs),
       until: untilUs === null ? null : toMs(untilUs - zeroUs),
-      awaited: awaited === null ? null : { ...awaited, place: named(awaited.place, client) },
-      by: by === '' ? '' : named(by, client),
+      awaited: awaited === null ? null : { ...awaited, endpoint: nodeNameOf(awaited.endpoint, client) },
+      by: by === '' ? '' : nodeNameOf(by, client),
     };
   };
   return new Map(
     scenario.clients.map((client) => [
       client.name,
       processesOf(client).flatMap((name) => {
-        const ear = ears.get(name);
-        return ear === undefined ? [] : [[...ear.waits, ...ear.pending(world.nowUs)].map(told(client.name))];
+        const tracker = trackers.get(name);
+        return tracker === undefined
+          ? []
+          : [[...tracker.waits, ...tracker.pending(world.nowUs)].map(toClientWait(client.name))];
       }),
     ]),
   );
 }
 
-function seenBy(prepared: PreparedRun, seed: number, client: ClientPlan): RunClient {
+function rerunWithClient(prepared: PreparedRun, seed: number, client: ClientPlan): RunClient {
   const { scenario } = prepared;
   const clients = scenario.clients.map((each) => (each.name === client.name ? client : each));
   const { document } = simulate({ ...prepared, scenario: { ...scenario, clients } }, seed);
   return document.clients.find(({ name }) => name === client.name)!;
 }
 
-/** Events whose reasons only the Sentinel's state shows. */
-const LOOKED_AT: ReadonlySet<string> = new Set([
+/** Events whose cause can only be read from the Sentinel's internal state. */
+const OBSERVED_EVENTS: ReadonlySet<string> = new Set([
   '+sdown',
   '-sdown',
   '+odown',
@@ -121,84 +137,89 @@ const LOOKED_AT: ReadonlySet<string> = new Set([
   '+failover-end',
 ]);
 
-/** After this nothing new comes of itself: TILT is over, and whoever waited has tried again. */
-const SPARE_MS = 45_000;
+/**
+ * Extra time after which nothing changes by itself: TILT has ended and every delayed Sentinel has retried.
+ */
+const SETTLE_MS = 45_000;
 
-/** The same scenario, long enough for another attempt of whoever may make one; nothing else is done. */
-function playedOn(scenario: Scenario): Scenario {
+/**
+ * Extends the scenario, without further actions, so that every Sentinel has time for another failover
+ * attempt.
+ */
+function extendScenario(scenario: Scenario): Scenario {
   const { timeline, durationUs, deployment } = scenario;
   const masters = deployment.sentinels.flatMap(({ config }) => config.masters);
   const waits = masters.map(({ downAfterMs, failoverTimeoutMs }) => downAfterMs + 2 * failoverTimeoutMs);
   return {
     ...scenario,
     timeline: timeline.filter(({ atUs }) => atUs <= durationUs),
-    durationUs: durationUs + (Math.max(0, ...waits) + SPARE_MS) * 1000,
+    durationUs: durationUs + (Math.max(0, ...waits) + SETTLE_MS) * 1000,
   };
 }
 
-/** Plays the run as `simulate` does, and notes what its document does not say. */
+/** Runs the simulation as `simulate` does, and also records the internal state that the run result lacks. */
 export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
   const endUs = prepared.scenario.durationUs;
-  const longer = { ...prepared, scenario: playedOn(prepared.scenario) };
-  const ears = new Map<string, Ear>();
-  const overhear = (client: Program) => {
-    const ear = new Ear((client.spec as ClientSpec).task);
-    ears.set(client.name, ear);
-    return overheard(client, ear);
+  const extended = { ...prepared, scenario: extendScenario(prepared.scenario) };
+  const trackers = new Map<string, Ear>();
+  const wrapClient = (client: Program) => {
+    const tracker = new Ear((client.spec as ClientSpec).task);
+    trackers.set(client.name, tracker);
+    return overheard(client, tracker);
   };
-  const play = new Simulation(longer, seed, { literalTicks: false, overhear });
-  const { cluster, zeroUs, bus } = play;
-  const looks: Look[] = [];
-  const look = (event: string) => lookAtAll(cluster, zeroUs, event, looks);
-  const onAnnounce = (announcement: SimulationEvent) =>
-    noteAnnouncement(cluster, zeroUs, announcement, looks);
-  const onActing = () => look('action');
-  bus.on('announce', onAnnounce);
+  const simulation = new Simulation(extended, seed, { literalTicks: false, overhear: wrapClient });
+  const { cluster, zeroUs, bus } = simulation;
+  const observations: Look[] = [];
+  const observe = (event: string) => observeAllSentinels(cluster, zeroUs, event, observations);
+  const onEvent = (simulationEvent: SimulationEvent) =>
+    observeEvent(cluster, zeroUs, simulationEvent, observations);
+  const onActing = () => observe('action');
+  bus.on('announce', onEvent);
   bus.on('acting', onActing);
-  const everyUs = probeEveryUs(endUs);
-  for (let us = everyUs; us < endUs; us += everyUs) play.at(us, () => look('probe'));
-  play.runTo(endUs);
-  look('end');
-  bus.off('announce', onAnnounce);
+  const intervalUs = probeEveryUs(endUs);
+  for (let us = intervalUs; us < endUs; us += intervalUs) simulation.at(us, () => observe('probe'));
+  simulation.runTo(endUs);
+  observe('end');
+  bus.off('announce', onEvent);
   bus.off('acting', onActing);
-  const storySoFar = () => {
-    const document = play.document();
+  const resultSoFar = () => {
+    const document = simulation.document();
     return { document, clients: observeClients(cluster, zeroUs, document) };
   };
-  const run = storySoFar();
-  const waits = waitsHeard(play, ears);
-  let later: RunStory | null = null;
+  const run = resultSoFar();
+  const waits = collectClientWaits(simulation, trackers);
+  let continued: RunStory | null = null;
   return {
     ...run,
-    looks,
+    looks: observations,
     waits,
     plans: prepared.scenario.clients,
-    seenBy: (client) => seenBy(prepared, seed, client),
-    refusals: serverRefusals(play, () => new Simulation(longer, seed)),
+    seenBy: (client) => rerunWithClient(prepared, seed, client),
+    refusals: serverRefusals(simulation, () => new Simulation(extended, seed)),
     later: () => {
-      if (later === null) play.runTo();
-      later ??= storySoFar();
-      return later;
+      if (continued === null) simulation.runTo();
+      continued ??= resultSoFar();
+      return continued;
     },
   };
 }
 
-const PROBE_EVERY_US = 100_000;
-const PROBES_MAX = 1000;
+const MIN_PROBE_INTERVAL_US = 100_000;
+const MAX_PROBES = 1000;
 
-/** How often every Sentinel is looked at in a run of this length. */
+/** Returns the interval at which all Sentinels are sampled in a run of this duration. */
 export function probeEveryUs(durationUs: number): number {
-  return Math.max(PROBE_EVERY_US, Math.ceil(durationUs / PROBES_MAX));
+  return Math.max(MIN_PROBE_INTERVAL_US, Math.ceil(durationUs / MAX_PROBES));
 }
 
-function noteAnnouncement(
+function observeEvent(
   cluster: Cluster,
   zeroUs: number,
-  announcement: SimulationEvent,
+  simulationEvent: SimulationEvent,
   into: Look[],
 ): void {
-  const { event, message, process, atUs, node } = announcement;
-  if (!LOOKED_AT.has(event)) return;
+  const { event, message, process, atUs, node } = simulationEvent;
+  if (!OBSERVED_EVENTS.has(event)) return;
   const state = cluster.world.state.processes[process]!.state as SentinelState | null;
   if (state === null) return;
   const name = event === 'next-failover-delay' ? null : parseInstance(message).master;
@@ -210,7 +231,7 @@ function noteAnnouncement(
   }
 }
 
-function lookAtAll(cluster: Cluster, zeroUs: number, event: string, into: Look[]): void {
+function observeAllSentinels(cluster: Cluster, zeroUs: number, event: string, into: Look[]): void {
   const { world, scenario } = cluster;
   for (const { name } of scenario.deployment.sentinels) {
     const { status, state } = processOf(cluster, name);
@@ -224,8 +245,8 @@ function lookAtAll(cluster: Cluster, zeroUs: number, event: string, into: Look[]
   }
 }
 
-/** The record of a name that did not resolve has no address (S-HOST-2). */
-const NAMELESS = 'a server whose name is gone';
+/** Label for a master whose hostname did not resolve, so that Sentinel has no address for it (S-HOST-2). */
+const UNRESOLVED_LABEL = 'a server whose name is gone';
 
 export function readerOf(cluster: Cluster, name: string, atUs: number, zeroUs: number): Reader {
   const { state } = cluster.world;
@@ -235,17 +256,18 @@ export function readerOf(cluster: Cluster, name: string, atUs: number, zeroUs: n
     name,
     wallUs: atUs + clockOffsetUs,
     momentOf: (wallUs) => toMs(wallUs - clockOffsetUs - zeroUs),
-    nameOf: ({ ip, port }) => (ip === '' ? NAMELESS : (nodeAt(cluster, { host: ip, port }, name) ?? ip)),
+    nameOf: ({ ip, port }) =>
+      ip === '' ? UNRESOLVED_LABEL : (nodeAt(cluster, { host: ip, port }, name) ?? ip),
     nameOfId: (id) => nameOfId(cluster, id),
   };
 }
 
 function nameOfId(cluster: Cluster, id: string): string {
-  const own = cluster.scenario.deployment.sentinels.find(({ name }) => {
+  const owner = cluster.scenario.deployment.sentinels.find(({ name }) => {
     const { state, disk } = processOf(cluster, name);
     return (state as SentinelState | null)?.myId === id || (disk as SentinelDisk).saved?.myId === id;
   });
-  return own?.name ?? id;
+  return owner?.name ?? id;
 }
 
 function observeClients(cluster: Cluster, zeroUs: number, document: RunDocument): ClientObservation[] {
@@ -264,7 +286,10 @@ function observeClients(cluster: Cluster, zeroUs: number, document: RunDocument)
   });
 }
 
-/** Writes are numbered without gaps, so a number that was never acknowledged was refused between its neighbours. */
+/**
+ * Finds the unacknowledged writes from gaps in the sequence numbers. Writes are numbered consecutively, so a
+ * missing number was refused between its neighbours.
+ */
 export function unacknowledgedSpans(
   client: Pick<WriteRecord, 'ackedSequences' | 'ackedAtUs' | 'sequence'>,
   zeroUs: number,

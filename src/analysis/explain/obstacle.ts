@@ -1,4 +1,5 @@
-/** Why there was no failover: the first of Sentinel's conditions that was not met. The one place that decides it. */
+/** Determines why no failover happened. This is the only place that decides the reason. */
+/** The reason why no failover happened: the first of Sentinel's conditions that was not met. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { failingLookupMs } from '../../domain/document/actions/actions.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
@@ -19,15 +20,15 @@ import { ALIVE_MS, type UnseenGroup, unseenGroups } from './unseen.ts';
 import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
 
 export interface Obstacle {
-  /** Ends the title of the finding: the answer in short. */
+  /** A short form of the reason, which ends the title of the finding. */
   readonly words: string;
   readonly steps: readonly Step[];
   readonly toChange: readonly string[];
-  /** Null or left out: another time it may go well. */
+  /** Null or absent if a failover might succeed in another run. */
   readonly forGood?: PermanentBlocker | null;
 }
 
-/** An episode without a failover that succeeded. */
+/** An incident without a successful failover, with the data needed to explain it. */
 export interface Situation {
   readonly evidence: Evidence;
   readonly episode: Episode;
@@ -35,98 +36,108 @@ export interface Situation {
   readonly ahead: Ahead | null;
 }
 
-export function obstacleOf(situation: Situation): Obstacle {
+export function obstacleOf(incidentContext: Situation): Obstacle {
   const obstacle =
-    stoppedByLookups(situation) ??
-    attemptsFailed(situation) ??
-    tooSoon(situation) ??
-    noQuorum(situation) ??
-    notSeen(situation);
-  const cures = curesOfState(situation);
-  return cures.length === 0 ? obstacle : { ...obstacle, toChange: cures };
+    blockedByLookups(incidentContext) ??
+    attemptsFailed(incidentContext) ??
+    attemptDelayed(incidentContext) ??
+    noQuorum(incidentContext) ??
+    notDetected(incidentContext);
+  const fixes = finalStateFixes(incidentContext);
+  return fixes.length === 0 ? obstacle : { ...obstacle, toChange: fixes };
 }
 
-const TILT = new Set(['+tilt']);
+const TILT_EVENTS = new Set(['+tilt']);
 
-/** A look-up that fails late stops the whole Sentinel; where that brings a majority into TILT, the rest can elect nobody. */
-function stoppedByLookups({ evidence, episode }: Situation): Obstacle | null {
+/**
+ * Detects slow DNS failures. Each lookup blocks the whole Sentinel; if that puts a majority into TILT, no
+ * leader can be elected.
+ */
+function blockedByLookups({ evidence, episode }: Situation): Obstacle | null {
   const { host, from } = episode;
   const end = episode.until ?? evidence.document.durationMs;
   const lookups = evidence.document.actions.flatMap((action) =>
     action.t > end ? [] : (failingLookupMs(action, host) ?? []),
   );
-  const stopped = [...new Set(eventsIn(evidence, TILT, from, end).map(({ node }) => node))].sort();
+  const inTilt = [...new Set(eventsIn(evidence, TILT_EVENTS, from, end).map(({ node }) => node))].sort();
   const longest = Math.max(0, ...lookups);
-  if (longest < HOLDS_UP_MS || stopped.length < majority(evidence.story.cast.sentinels.length)) return null;
+  if (longest < MIN_BLOCKING_LOOKUP_MS || inTilt.length < majority(evidence.story.cast.sentinels.length))
+    return null;
   return {
-    words: `each look-up of the name ${host} took ${setting(longest)} to fail and stopped the whole Sentinel for that long, which put ${list(stopped)} in TILT, where nobody is replaced`,
+    words: `each look-up of the name ${host} took ${setting(longest)} to fail and stopped the whole Sentinel for that long, which put ${list(inTilt)} in TILT, where nobody is replaced`,
     steps: [],
     toChange: [FIXED_ADDRESSES],
   };
 }
 
-/** Shorter look-ups never add up to the 2 s between two ticks that bring TILT. */
-const HOLDS_UP_MS = 100;
+/** Shorter lookups never add up to the 2 s between two ticks that trigger TILT. */
+const MIN_BLOCKING_LOOKUP_MS = 100;
 
-const ENDS_ATTEMPT = new Set(['exited', 'simulated-crash', 'ready', '+reset-master', '-monitor']);
+const ATTEMPT_END_EVENTS = new Set(['exited', 'simulated-crash', 'ready', '+reset-master', '-monitor']);
 
-/** True when the attempt goes on at the end of the run. */
+/** True if the attempt is still in progress at the end of the run. */
 export function isUnderWay(evidence: Evidence, attempt: RunFailover): boolean {
   const { leader, master, tryAt, abortedAt, outcome } = attempt;
   if (outcome !== 'unfinished' || abortedAt !== null) return false;
   const { durationMs } = evidence.document;
   if (evidence.run !== null)
     return viewAt(evidence, leader, master, 'end', durationMs)?.attemptUnderWay ?? false;
-  return !eventsIn(evidence, ENDS_ATTEMPT, tryAt, durationMs).some(({ node }) => node === leader);
+  return !eventsIn(evidence, ATTEMPT_END_EVENTS, tryAt, durationMs).some(({ node }) => node === leader);
 }
 
 function attemptsFailed({ evidence, attempts: all }: Situation): Obstacle | null {
-  // One that promoted the master itself has not failed, and explains nothing.
+  // A completed attempt here promoted the master itself. It did not fail and explains nothing.
   const attempts = all.filter(({ outcome }) => outcome !== 'completed');
   if (attempts.length === 0) return null;
-  const underWay = attempts.filter((attempt) => isUnderWay(evidence, attempt));
-  const ended = attempts.filter((attempt) => !underWay.includes(attempt));
+  const inProgress = attempts.filter((attempt) => isUnderWay(evidence, attempt));
+  const ended = attempts.filter((attempt) => !inProgress.includes(attempt));
   const outcomes = [...new Set(ended.map(({ outcome }) => FAILOVER_OUTCOMES[outcome].ended))];
-  const words = [
+  const clauses = [
     ...(ended.length === 0 ? [] : [`${count(ended.length, 'attempt')} failed (${outcomes.join('; ')})`]),
-    ...(underWay.length === 0
+    ...(inProgress.length === 0
       ? []
       : [
-          `the run ends during the attempt${underWay.length === 1 ? '' : 's'} of ${list(underWay.map(({ leader }) => leader))}`,
+          `the run ends during the attempt${inProgress.length === 1 ? '' : 's'} of ${list(inProgress.map(({ leader }) => leader))}`,
         ]),
   ];
   return {
-    words: list(words),
+    words: list(clauses),
     steps: [],
-    toChange: [...new Set(ended.flatMap((each) => attemptCures(evidence, each)))],
-    forGood: lastingReason(evidence, ended),
+    toChange: [...new Set(ended.flatMap((each) => attemptFixes(evidence, each)))],
+    forGood: permanentBlockerOf(evidence, ended),
   };
 }
 
-/** Of the last attempt, or of the last that got as far as choosing a replica: that one Sentinel was not elected is luck. */
-function lastingReason(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
+/**
+ * Returns the permanent blocker of the last attempt, or else of the last one that reached replica selection,
+ * since a single lost election can be chance.
+ */
+function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
   const last = ended.at(-1);
   if (last === undefined) return null;
-  const chose = ended.findLast(({ outcome }) => outcome !== 'not-elected');
+  const lastElected = ended.findLast(({ outcome }) => outcome !== 'not-elected');
   const reason = attemptsForGood(evidence, last);
-  return reason !== null || chose === undefined ? reason : attemptsForGood(evidence, chose);
+  return reason !== null || lastElected === undefined ? reason : attemptsForGood(evidence, lastElected);
 }
 
-/** O_DOWN starts an attempt at once, unless the last one, or a vote for another, was too recent (S-START-2). */
-function tooSoon({ evidence, episode }: Situation): Obstacle | null {
+/**
+ * Detects a delayed attempt. ODOWN starts an attempt at once, unless the Sentinel's last attempt or vote for
+ * another was too recent (S-START-2).
+ */
+function attemptDelayed({ evidence, episode }: Situation): Obstacle | null {
   const { from, until, master } = episode;
-  const odowns = eventsIn(evidence, ODOWN, from, until ?? evidence.document.durationMs);
+  const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
   if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
-  const words = '2 × failover-timeout have to pass after the last attempt or vote';
-  return { words, steps: [], toChange: [], forGood: placeForGood(evidence, episode) };
+  const summary = '2 × failover-timeout have to pass after the last attempt or vote';
+  return { words: summary, steps: [], toChange: [], forGood: placeForGood(evidence, episode) };
 }
 
-const ODOWN = new Set(['+odown']);
+const ODOWN_EVENTS = new Set(['+odown']);
 
-/** Who was asked a moment ago answers within a second. */
-const ANSWER_MS = 1100;
+/** Sentinels learn each other's SDOWN state within about a second. */
+const PEER_REPLY_MS = 1100;
 
-/** True when the run, and not Sentinel, stood in the way. */
+/** True if the failover is missing only because the run ended too early. */
 function endsTooEarly({ evidence, episode, ahead }: Situation, neededMs: number): boolean {
   if (episode.until !== null) return false;
   return ahead === null
@@ -136,46 +147,55 @@ function endsTooEarly({ evidence, episode, ahead }: Situation, neededMs: number)
 
 const TOO_EARLY = 'the run ends before one could start';
 
-function noQuorum(situation: Situation): Obstacle | null {
-  const { evidence, episode } = situation;
+function noQuorum(incidentContext: Situation): Obstacle | null {
+  const { evidence, episode } = incidentContext;
   const { sdowns, master, until } = episode;
   if (sdowns.length === 0) return null;
-  if (endsTooEarly(situation, ANSWER_MS)) return { words: TOO_EARLY, steps: [], toChange: [] };
+  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { words: TOO_EARLY, steps: [], toChange: [] };
   const end = until ?? evidence.document.durationMs;
   const quorum = quorumOf(evidence, master);
-  const looks = sdowns.flatMap(({ sentinel, from, until: over }) =>
+  const observations = sdowns.flatMap(({ sentinel, from, until: over }) =>
     looksIn(evidence, master, from, (over ?? end) + 0.02).filter(
-      (look) => look.node === sentinel && look.t > from && look.view.subjectivelyDown,
+      (observation) =>
+        observation.node === sentinel && observation.t > from && observation.view.subjectivelyDown,
     ),
   );
-  const [first, ...rest] = looks;
+  const [first, ...rest] = observations;
   if (first === undefined) {
-    const holders = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
+    const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
     const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
-    const words = `only ${list(holders)} held it for down${needed}`;
-    return { words, steps: [], toChange: [] };
+    const summary = `only ${list(sdownSentinels)} held it for down${needed}`;
+    return { words: summary, steps: [], toChange: [] };
   }
-  const most = rest.reduce((best, look) => (agreement(look) > agreement(best) ? look : best), first);
-  const last = new Map(looks.map((look) => [look.node, look]));
+  const mostAgreed = rest.reduce(
+    (best, observation) => (agreeingCount(observation) > agreeingCount(best) ? observation : best),
+    first,
+  );
+  const last = new Map(observations.map((observation) => [observation.node, observation]));
   return {
-    words: knowsNobody(most.view)
+    words: knowsNobody(mostAgreed.view)
       ? `the Sentinels know no replica and not one another: they learn both from ${episode.host}, while it answers`
-      : `${agreement(most)} of the ${most.view.quorum} Sentinels needed held it for down`,
+      : `${agreeingCount(mostAgreed)} of the ${mostAgreed.view.quorum} Sentinels needed held it for down`,
     steps: noQuorumSteps([...last.values()]),
-    toChange: quorumCures(most, episode.host),
-    forGood: quorumForGood(evidence, most.view, episode),
+    toChange: quorumFixes(mostAgreed, episode.host),
+    forGood: quorumForGood(evidence, mostAgreed.view, episode),
   };
 }
 
-function agreement({ view, node }: Look): number {
+function agreeingCount({ view, node }: Look): number {
   return agreeing(view, node).length;
 }
 
-function notSeen(situation: Situation): Obstacle {
-  const { evidence, episode } = situation;
+function notDetected(incidentContext: Situation): Obstacle {
+  const { evidence, episode } = incidentContext;
   const groups = unseenGroups(evidence, episode);
   const steps = groups.map((group) => group.step);
-  const loads = eventsIn(evidence, LOADING, episode.from, episode.until ?? evidence.document.durationMs);
+  const loads = eventsIn(
+    evidence,
+    LOADING_EVENTS,
+    episode.from,
+    episode.until ?? evidence.document.durationMs,
+  );
   if (loads.some(({ node }) => node === episode.host)) {
     return {
       words: 'a master that loads its data counts as alive',
@@ -187,19 +207,23 @@ function notSeen(situation: Situation): Obstacle {
   }
   const silent = groups.find(({ reason }) => reason === 'silent');
   if (silent !== undefined && episode.until === null) {
-    const isForetold = situation.ahead?.moments.attempt != null;
+    const isAttemptPredicted = incidentContext.ahead?.moments.attempt != null;
     return {
-      words: isForetold ? TOO_EARLY : 'the run ends before down-after has passed',
+      words: isAttemptPredicted ? TOO_EARLY : 'the run ends before down-after has passed',
       steps,
       toChange: [],
     };
   }
-  return { words: groups.map(({ words }) => words).join('; '), steps, toChange: groups.flatMap(unseenCures) };
+  return {
+    words: groups.map(({ words }) => words).join('; '),
+    steps,
+    toChange: groups.flatMap(undetectedFixes),
+  };
 }
 
-const LOADING = new Set(['loading']);
+const LOADING_EVENTS = new Set(['loading']);
 
-function unseenCures({ reason, numbers }: UnseenGroup): string[] {
+function undetectedFixes({ reason, numbers }: UnseenGroup): string[] {
   const { silenceMs = 0, downAfterMs = 0 } = numbers;
   if (reason === 'tilt') {
     return [
@@ -212,8 +236,11 @@ function unseenCures({ reason, numbers }: UnseenGroup): string[] {
   ];
 }
 
-/** Where the Sentinels disagree for good, or replicas follow each other, no condition of a failover is to blame. */
-function curesOfState({ evidence, episode }: Situation): string[] {
+/**
+ * Returns fixes for final states that no failover condition explains: Sentinels that permanently disagree
+ * about the master, or a replication cycle.
+ */
+function finalStateFixes({ evidence, episode }: Situation): string[] {
   if (episode.until !== null) return [];
   const split = splitView(evidence.document);
   const other = split?.sides.find(({ master }) => master !== episode.host);
@@ -222,35 +249,35 @@ function curesOfState({ evidence, episode }: Situation): string[] {
       `SENTINEL FAILOVER at ${other.sentinels[0]}, while no attempt is under way: it gives a greater configuration epoch, and only that is followed (S-HELLO-10)`,
     ];
   }
-  const ring = ringOf(evidence.document);
-  if (!ring?.includes(episode.host)) return [];
+  const cycle = ringOf(evidence.document);
+  if (!cycle?.includes(episode.host)) return [];
   return [
-    `REPLICAOF NO ONE at the one of ${list(ring)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
+    `REPLICAOF NO ONE at the one of ${list(cycle)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
   ];
 }
 
-function attemptCures(evidence: Evidence, { leader, master, abortedAt, outcome }: RunFailover): string[] {
+function attemptFixes(evidence: Evidence, { leader, master, abortedAt, outcome }: RunFailover): string[] {
   if (abortedAt === null) return [];
   if (outcome === 'not-elected') {
     const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt);
-    return view === undefined ? [] : electionCures(view);
+    return view === undefined ? [] : electionFixes(view);
   }
   if (outcome !== 'no-good-replica') return [];
   const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt);
-  return view === undefined ? [] : replicaCures(view);
+  return view === undefined ? [] : replicaFixes(view);
 }
 
-function electionCures(view: MasterView): string[] {
-  const cut = unreachable(view);
-  if (cut.length === 0) return [];
-  const short = view.votesNeeded - view.voters.length;
+function electionFixes(view: MasterView): string[] {
+  const unreachablePeers = unreachable(view);
+  if (unreachablePeers.length === 0) return [];
+  const missingVotes = view.votesNeeded - view.voters.length;
   return [
-    `bring ${cut.length === 1 ? cut[0]! : `${short >= cut.length ? 'all' : short} of ${list(cut)}`} back`,
+    `bring ${unreachablePeers.length === 1 ? unreachablePeers[0]! : `${missingVotes >= unreachablePeers.length ? 'all' : missingVotes} of ${list(unreachablePeers)}`} back`,
     'place the Sentinels so that no single loss takes the majority of them; those that are gone for good still count until SENTINEL RESET, sent while the master is up, makes the others forget them',
   ];
 }
 
-function replicaCures(view: MasterView): string[] {
+function replicaFixes(view: MasterView): string[] {
   if (view.replicas.length > 0) return curesOf(view.replicas);
   return [
     view.answersWithErrors
@@ -259,9 +286,9 @@ function replicaCures(view: MasterView): string[] {
   ];
 }
 
-function quorumCures({ view, node }: Look, host: string): string[] {
+function quorumFixes({ view, node }: Look, host: string): string[] {
   const { peers, quorum } = view;
-  if (knowsNobody(view)) return replicaCures(view);
+  if (knowsNobody(view)) return replicaFixes(view);
   const known = peers.length + 1;
   const reached = peers.filter(({ reachable }) => reachable).length;
   const needed = majority(known);

@@ -1,4 +1,7 @@
-/** What became of the old master after a failover: a second master until a Sentinel demotes it. */
+/**
+ * Explanation steps for the old master after a failover. It remains a second master until a Sentinel demotes
+ * it.
+ */
 
 import { isRepair } from '../../domain/document/actions/actions.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
@@ -8,28 +11,32 @@ import { actionStep, actionsOn } from './downSteps.ts';
 import { type Evidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 
-/** Steps from the promotion to the next failover of this master, about the old one. */
+/**
+ * Returns the steps about the old master between the promotion and `until`, the next failover or the end of
+ * the run.
+ */
 export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until: number): Step[] {
   const { from, promotedAt } = failover;
   if (promotedAt === null) return [];
-  const about = (event: string) =>
+  const findSentinelEvent = (event: string) =>
     (evidence.story.byEvent.get(event) ?? []).find(
       ({ t, message }) => t >= promotedAt && t <= until && parseInstance(message).host === from,
     );
-  const of = (event: string, message: RegExp) =>
+  const findOwnEvent = (event: string, message: RegExp) =>
     (evidence.story.byEvent.get(event) ?? []).find(
       (each) => each.node === from && each.t >= promotedAt && each.t <= until && message.test(each.message),
     );
-  const demoted = of('role-changed', /^replica/);
+  const demoted = findOwnEvent('role-changed', /^replica/);
   const returned = actionsOn(evidence, from, promotedAt, demoted?.t ?? until)
     .filter(isRepair)
     .at(-1);
-  const order = about('+convert-to-slave') ?? about('+slave-reconf-sent');
+  const demotionEvent = findSentinelEvent('+convert-to-slave') ?? findSentinelEvent('+slave-reconf-sent');
   const steps: Step[] = [];
-  const ready = returned === undefined ? of('ready', /^/) : undefined;
+  const ready = returned === undefined ? findOwnEvent('ready', /^/) : undefined;
   if (returned !== undefined) steps.push(actionStep(returned, from));
   if (ready !== undefined) steps.push(step(ready.t, from, 'was started again, and accepts connections'));
-  if (order !== undefined && order.event === '+convert-to-slave') steps.push(demotionStep(evidence, order));
+  if (demotionEvent !== undefined && demotionEvent.event === '+convert-to-slave')
+    steps.push(demotionStep(evidence, demotionEvent));
   if (demoted !== undefined) {
     const backAt = returned?.t ?? ready?.t;
     const since = backAt ?? promotedAt;
@@ -39,7 +46,7 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
         from,
         `is a replica now, ${span(demoted.t - since)} after ${backAt === undefined ? 'the promotion' : 'its return'}`,
         {
-          because: order === undefined ? 'it was configured as one' : '',
+          because: demotionEvent === undefined ? 'it was configured as one' : '',
           rule: null,
           numbers: { secondMasterMs: demoted.t - since },
         },
@@ -50,12 +57,12 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
   return steps;
 }
 
-function demotionStep(evidence: Evidence, order: RunEvent): Step {
-  const { host, master } = parseInstance(order.message);
-  const view = viewAt(evidence, order.node, master, '+convert-to-slave', order.t);
+function demotionStep(evidence: Evidence, demotionEvent: RunEvent): Step {
+  const { host, master } = parseInstance(demotionEvent.message);
+  const view = viewAt(evidence, demotionEvent.node, master, '+convert-to-slave', demotionEvent.t);
   const replica = view?.replicas.find(({ name }) => name === host);
   if (replica === undefined) {
-    return step(order.t, order.node, `tells ${host} to be a replica`, {
+    return step(demotionEvent.t, demotionEvent.node, `tells ${host} to be a replica`, {
       because: 'it called itself a master for more than 8 s in two INFOs, and INFO comes every 10 s',
       rule: 'S-ROLE-5',
     });
@@ -63,14 +70,14 @@ function demotionStep(evidence: Evidence, order: RunEvent): Step {
   const { roleReportedAt, infoPeriodMs, demotion } = replica;
   const { waitMs, since, reason } = demotion;
   const down = reason === 'down' ? `, also after it was held for down at ${moment(since)}` : '';
-  return step(order.t, order.node, `tells ${host} to be a replica`, {
-    because: `its INFO of ${moment(roleReportedAt)} called it a master; ${setting(waitMs)} have to pass${down}, and the first INFO after that came ${span(order.t - roleReportedAt)} later`,
+  return step(demotionEvent.t, demotionEvent.node, `tells ${host} to be a replica`, {
+    because: `its INFO of ${moment(roleReportedAt)} called it a master; ${setting(waitMs)} have to pass${down}, and the first INFO after that came ${span(demotionEvent.t - roleReportedAt)} later`,
     rule: reason === 'down' ? 'S-ROLE-9' : 'S-ROLE-5',
     numbers: { roleReportedAtMs: roleReportedAt, waitMs, infoPeriodMs },
   });
 }
 
-function failedSync(node: string, failed: readonly RunEvent[]): Step {
+function failedSyncStep(node: string, failed: readonly RunEvent[]): Step {
   const [first] = failed;
   const times = failed.length;
   const until = times === 1 ? '' : `, ${times} times until ${moment(failed.at(-1)!.t)}`;
@@ -84,21 +91,23 @@ function failedSync(node: string, failed: readonly RunEvent[]): Step {
 function syncSteps(evidence: Evidence, node: string, from: number, until: number): Step[] {
   const steps: Step[] = [];
   const events = evidence.document.events.filter(({ t }) => t >= from && t <= until);
-  const failed = events.filter(({ node: where, event }) => where === node && event === 'full-resync-failed');
-  for (const { t, node: where, event, message } of events) {
-    if (event === 'partial-resync-refused' && where !== node) {
-      // Every copy that is given up is asked for in the same way.
+  const failed = events.filter(
+    ({ node: eventNode, event }) => eventNode === node && event === 'full-resync-failed',
+  );
+  for (const { t, node: eventNode, event, message } of events) {
+    if (event === 'partial-resync-refused' && eventNode !== node) {
+      // Each failed full resync is retried with the same refusal, so report only the first one.
       if (failed.length > 0 && t > failed[0]!.t) continue;
       const text = message === '' ? '' : message.replace(/ \(.*\)$/, '');
       steps.push(
-        step(t, where, `cannot continue ${node}'s stream: everything has to be sent`, {
+        step(t, eventNode, `cannot continue ${node}'s stream: everything has to be sent`, {
           because: text,
           rule: 'R-PSYNC-1',
         }),
       );
-    } else if (where !== node) continue;
+    } else if (eventNode !== node) continue;
     else if (event === 'full-resync-failed') {
-      if (t === failed[0]!.t) steps.push(failedSync(node, failed));
+      if (t === failed[0]!.t) steps.push(failedSyncStep(node, failed));
     } else if (event === 'partial-resync') {
       steps.push(step(t, node, 'is in sync: it went on where it stopped', { rule: 'R-PSYNC-1' }));
       break;

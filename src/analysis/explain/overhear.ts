@@ -1,60 +1,62 @@
-/** Hears what a client says and is told, and notes each long wait: for whom, and what ended it. */
+/**
+ * Traces a client's traffic and records each long wait: what the client waited for and what ended the wait.
+ */
 import type { Task } from '../../../models/client/tasks.ts';
 import type { Message, Request } from '../../../models/commands.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../../models/process.ts';
 import type { Program } from '../../engine/program.ts';
 
-/** Shorter waits need no explanation. */
-const SHORTEST_US = 1_000_000;
+/** Shorter waits are not recorded, because they need no explanation. */
+const MIN_WAIT_US = 1_000_000;
 
-/** What a client waited for, with the `address:port` of whoever was to give it. */
+/** What a client waited for, and the `address:port` of the server that should have provided it. */
 export interface Awaited {
-  readonly place: string;
+  readonly endpoint: string;
   readonly what: 'reply' | 'connection' | 'message';
-  /** Only of a reply. */
+  /** The command whose reply is awaited. Empty for other waits. */
   readonly command: string;
 }
 
-/** What ends a wait: something that comes over a connection, how one ends, or a timer of the client. */
+/** What ended a wait: input on a connection, the end or failure of a connection, or a timer of the client. */
 export type Waker = 'answer' | 'closed' | 'reset' | 'timed-out' | 'failed' | 'timer';
 
 export interface Wait {
   readonly fromUs: number;
-  /** Null: it goes on. */
+  /** Null if the client is still waiting. */
   readonly untilUs: number | null;
-  /** Null: it had paused. */
+  /** Null if the client was only waiting for its own timer, such as a retry delay. */
   readonly awaited: Awaited | null;
-  readonly waker: Waker | null;
-  /** The `address:port` of whoever ended it. */
+  readonly endCause: Waker | null;
+  /** The `address:port` of the connection that ended the wait. Empty for a timer. */
   readonly by: string;
-  /** The error that came as the answer. */
+  /** The error reply that ended the wait, or an empty string. */
   readonly error: string;
-  /** No timer was set that could have ended it. */
-  readonly isEndless: boolean;
+  /** True if the client had no timer set that could have ended the wait. */
+  readonly hasNoTimeout: boolean;
 }
 
-interface Line {
-  readonly place: string;
+interface TracedConnection {
+  readonly endpoint: string;
   isOpen: boolean;
   /** Commands without a reply, oldest first. */
   readonly unanswered: string[];
-  /** It carries the application's own requests. */
-  isForWork: boolean;
+  /** True if the connection carries the application's own commands, as opposed to discovery traffic. */
+  isApplication: boolean;
 }
 
-interface Turn {
-  readonly waker: Waker;
+interface ClientStimulus {
+  readonly endCause: Waker;
   readonly connection: ConnectionId;
   readonly message?: Message;
 }
 
-const BY_ITSELF: Turn = { waker: 'timer', connection: 0 };
+const TIMER_STIMULUS: ClientStimulus = { endCause: 'timer', connection: 0 };
 
 export class Ear {
   readonly waits: Wait[] = [];
   readonly #task: Task;
-  /** In the order of their last use. */
-  readonly #lines = new Map<ConnectionId, Line>();
+  /** The client's connections, least recently used first. */
+  readonly #connections = new Map<ConnectionId, TracedConnection>();
   #sinceUs = -1;
   #wakeUs = Number.POSITIVE_INFINITY;
   #hasActed = false;
@@ -63,106 +65,110 @@ export class Ear {
     this.#task = task;
   }
 
-  /** Everything of one stimulus. */
-  during<Result>(turn: Turn, host: Host, act: () => Result): Result {
+  /** Runs the client's handler for one stimulus, and records the wait if the stimulus ended a long one. */
+  trackStimulus<Result>(stimulus: ClientStimulus, host: Host, handler: () => Result): Result {
     const awaited = this.#awaited();
-    // Whatever it does meanwhile, it waits on for as long as that connection owes it something.
-    const isOwed = () => awaited !== null && this.#awaited()?.connection === awaited.connection;
-    const isEndless = this.#wakeUs === Number.POSITIVE_INFINITY;
-    const by = this.#lines.get(turn.connection)?.place ?? '';
-    const isOver = awaited !== null && turn.connection === awaited.connection;
-    this.#note(turn);
+    // The wait continues while the same connection is still awaited, whatever else the client does.
+    const isStillAwaited = () => awaited !== null && this.#awaited()?.connection === awaited.connection;
+    const hasNoTimeout = this.#wakeUs === Number.POSITIVE_INFINITY;
+    const by = this.#connections.get(stimulus.connection)?.endpoint ?? '';
+    const isOver = awaited !== null && stimulus.connection === awaited.connection;
+    this.#recordInput(stimulus);
     this.#hasActed = false;
-    const result = act();
-    if (!isOver && (!this.#hasActed || isOwed())) return result;
+    const result = handler();
+    if (!isOver && (!this.#hasActed || isStillAwaited())) return result;
     const { nowUs } = host;
-    if (this.#sinceUs >= 0 && nowUs - this.#sinceUs >= SHORTEST_US) {
-      const error = turn.message?.kind === 'error' ? turn.message.text : '';
-      const { waker } = turn;
-      this.waits.push({ fromUs: this.#sinceUs, untilUs: nowUs, awaited, waker, by, error, isEndless });
+    if (this.#sinceUs >= 0 && nowUs - this.#sinceUs >= MIN_WAIT_US) {
+      const error = stimulus.message?.kind === 'error' ? stimulus.message.text : '';
+      const { endCause } = stimulus;
+      this.waits.push({ fromUs: this.#sinceUs, untilUs: nowUs, awaited, endCause, by, error, hasNoTimeout });
     }
     this.#sinceUs = nowUs;
     return result;
   }
 
-  /** What it waits for now, if it has for long. */
+  /** Returns the wait in progress, if it is already long enough to record. */
   pending(nowUs: number): Wait[] {
-    if (this.#sinceUs < 0 || nowUs - this.#sinceUs < SHORTEST_US) return [];
-    const isEndless = this.#wakeUs === Number.POSITIVE_INFINITY;
-    const rest = { waker: null, by: '', error: '', isEndless };
+    if (this.#sinceUs < 0 || nowUs - this.#sinceUs < MIN_WAIT_US) return [];
+    const hasNoTimeout = this.#wakeUs === Number.POSITIVE_INFINITY;
+    const rest = { endCause: null, by: '', error: '', hasNoTimeout };
     return [{ fromUs: this.#sinceUs, untilUs: null, awaited: this.#awaited(), ...rest }];
   }
 
-  // --- What the client does ---------------------------------------------------------------------------------------
+  // --- Client output
 
-  connects(connection: ConnectionId, place: string): void {
-    this.#lines.set(connection, { place, isOpen: false, unanswered: [], isForWork: false });
+  onConnect(connection: ConnectionId, endpoint: string): void {
+    this.#connections.set(connection, { endpoint, isOpen: false, unanswered: [], isApplication: false });
     this.#hasActed = true;
   }
 
-  sends(connection: ConnectionId, request: Request): void {
+  onSend(connection: ConnectionId, request: Request): void {
     this.#hasActed = true;
-    const line = this.#lines.get(connection);
-    if (line === undefined) return;
-    line.unanswered.push(request.kind);
-    line.isForWork ||= this.#isWork(request);
-    this.#lines.delete(connection);
-    this.#lines.set(connection, line);
+    const traced = this.#connections.get(connection);
+    if (traced === undefined) return;
+    traced.unanswered.push(request.kind);
+    traced.isApplication ||= this.#isApplicationRequest(request);
+    this.#connections.delete(connection);
+    this.#connections.set(connection, traced);
   }
 
-  closes(connection: ConnectionId): void {
-    if (this.#lines.delete(connection)) this.#hasActed = true;
+  onClose(connection: ConnectionId): void {
+    if (this.#connections.delete(connection)) this.#hasActed = true;
   }
 
-  wakesAt(timeUs: number): void {
+  onWakeAt(timeUs: number): void {
     this.#wakeUs = timeUs;
   }
 
-  #isWork(request: Request): boolean {
+  #isApplicationRequest(request: Request): boolean {
     const { command, name } = this.#task;
     if (request.kind === 'SUBSCRIBE') return request.channels.includes(name);
     return request.kind === command;
   }
 
-  // --- What it is told --------------------------------------------------------------------------------------------
+  // --- Client input
 
-  #note({ waker, connection, message }: Turn): void {
-    const line = this.#lines.get(connection);
-    if (line === undefined) return;
-    if (waker !== 'answer') this.#lines.delete(connection);
-    else if (message === undefined) line.isOpen = true;
-    else if (message.kind !== 'message') line.unanswered.shift();
+  #recordInput({ endCause, connection, message }: ClientStimulus): void {
+    const traced = this.#connections.get(connection);
+    if (traced === undefined) return;
+    if (endCause !== 'answer') this.#connections.delete(connection);
+    else if (message === undefined) traced.isOpen = true;
+    else if (message.kind !== 'message') traced.unanswered.shift();
   }
 
-  /** The work comes first, then what was begun last. */
+  /**
+   * Returns what the client is waiting for. Application connections take priority, then the most recently
+   * used.
+   */
   #awaited(): (Awaited & { readonly connection: ConnectionId }) | null {
-    const lines = [...this.#lines].reverse();
+    const connections = [...this.#connections].reverse();
     const [found] = [
-      ...lines.filter(([, { isForWork }]) => isForWork),
-      ...lines.filter(([, { isForWork }]) => !isForWork),
+      ...connections.filter(([, { isApplication }]) => isApplication),
+      ...connections.filter(([, { isApplication }]) => !isApplication),
     ].filter(
-      ([, line]) => !line.isOpen || line.unanswered.length > 0 || (line.isForWork && this.#isListener()),
+      ([, traced]) =>
+        !traced.isOpen || traced.unanswered.length > 0 || (traced.isApplication && this.#isSubscriber()),
     );
     if (found === undefined) return null;
-    const [connection, { place, isOpen, unanswered }] = found;
+    const [connection, { endpoint, isOpen, unanswered }] = found;
     const command = unanswered[0] ?? '';
     const what = isOpen ? (command === '' ? 'message' : 'reply') : 'connection';
-    return { connection, place, what, command };
+    return { connection, endpoint, what, command };
   }
 
-  #isListener(): boolean {
+  #isSubscriber(): boolean {
     return this.#task.command === 'SUBSCRIBE';
   }
 }
 
-/** The host of a client, with somebody who listens. */
-class HeardHost implements Host {
-  /** Of the stimulus under way. */
+/** Wraps a client's host and reports the client's output to a {@link WaitTracker}. */
+class TracingHost implements Host {
+  /** The underlying host for the current stimulus. */
   real!: Host;
-  readonly #ear: Ear;
+  readonly #tracker: Ear;
 
-  constructor(ear: Ear) {
-    this.#ear = ear;
+  constructor(tracker: Ear) {
+    this.#tracker = tracker;
   }
 
   get nowUs() {
@@ -180,27 +186,27 @@ class HeardHost implements Host {
 
   connect(address: string, port: number, keepAlive?: KeepAlive | null): ConnectionId {
     const connection = this.real.connect(address, port, keepAlive);
-    this.#ear.connects(connection, `${address}:${port}`);
+    this.#tracker.onConnect(connection, `${address}:${port}`);
     return connection;
   }
 
   send(connection: ConnectionId, message: Message): void {
-    this.#ear.sends(connection, message as Request);
+    this.#tracker.onSend(connection, message as Request);
     this.real.send(connection, message);
   }
 
   close(connection: ConnectionId): void {
-    this.#ear.closes(connection);
+    this.#tracker.onClose(connection);
     this.real.close(connection);
   }
 
   abandon(connection: ConnectionId): void {
-    this.#ear.closes(connection);
+    this.#tracker.onClose(connection);
     this.real.abandon(connection);
   }
 
   wakeAt(timeUs: number): void {
-    this.#ear.wakesAt(timeUs);
+    this.#tracker.onWakeAt(timeUs);
     this.real.wakeAt(timeUs);
   }
 
@@ -213,8 +219,8 @@ class HeardHost implements Host {
   localAddress(connection: ConnectionId) {
     return this.real.localAddress(connection);
   }
-  announce(...said: Parameters<Host['announce']>) {
-    this.real.announce(...said);
+  announce(...args: Parameters<Host['announce']>) {
+    this.real.announce(...args);
   }
   stall(durationUs: number) {
     this.real.stall(durationUs);
@@ -222,8 +228,8 @@ class HeardHost implements Host {
   get isLogRead() {
     return this.real.isLogRead;
   }
-  log(line: string) {
-    this.real.log(line);
+  log(traced: string) {
+    this.real.log(traced);
   }
 
   diskWritable() {
@@ -237,33 +243,36 @@ class HeardHost implements Host {
   }
 }
 
-/** The same client, which does the same. */
-export function overheard(client: Program, ear: Ear): Program {
+/** Wraps a client program so that `tracker` sees its traffic. The client's behaviour does not change. */
+export function overheard(client: Program, tracker: Ear): Program {
   const { behaviour } = client;
-  const heard = new HeardHost(ear);
-  const during = <Result>(turn: Turn, host: Host, act: (host: Host) => Result): Result => {
-    heard.real = host;
-    return ear.during(turn, host, () => act(heard));
+  const tracingHost = new TracingHost(tracker);
+  const track = <Result>(stimulus: ClientStimulus, host: Host, handler: (host: Host) => Result): Result => {
+    tracingHost.real = host;
+    return tracker.trackStimulus(stimulus, host, () => handler(tracingHost));
   };
   return {
     ...client,
     behaviour: {
       ...behaviour,
-      boot: (spec, disk, host) => during(BY_ITSELF, host, (own) => behaviour.boot(spec, disk, own)),
-      wake: (state, host) => during(BY_ITSELF, host, (own) => behaviour.wake(state, own)),
+      boot: (spec, disk, host) =>
+        track(TIMER_STIMULUS, host, (tracedHost) => behaviour.boot(spec, disk, tracedHost)),
+      wake: (state, host) => track(TIMER_STIMULUS, host, (tracedHost) => behaviour.wake(state, tracedHost)),
       connected: (state, host, connection) =>
-        during({ waker: 'answer', connection }, host, (own) => behaviour.connected(state, own, connection)),
+        track({ endCause: 'answer', connection }, host, (tracedHost) =>
+          behaviour.connected(state, tracedHost, connection),
+        ),
       failed: (state, host, connection, reason) =>
-        during({ waker: 'failed', connection }, host, (own) =>
-          behaviour.failed(state, own, connection, reason),
+        track({ endCause: 'failed', connection }, host, (tracedHost) =>
+          behaviour.failed(state, tracedHost, connection, reason),
         ),
       closed: (state, host, connection, reason) =>
-        during({ waker: reason, connection }, host, (own) =>
-          behaviour.closed(state, own, connection, reason),
+        track({ endCause: reason, connection }, host, (tracedHost) =>
+          behaviour.closed(state, tracedHost, connection, reason),
         ),
       receive: (state, host, connection, message) =>
-        during({ waker: 'answer', connection, message }, host, (own) =>
-          behaviour.receive(state, own, connection, message),
+        track({ endCause: 'answer', connection, message }, host, (tracedHost) =>
+          behaviour.receive(state, tracedHost, connection, message),
         ),
     },
   };

@@ -1,4 +1,7 @@
-/** From the election to the new master: which replica and why, when the promotion was noticed, who switched when. */
+/**
+ * Explanation steps from the election to the new master: replica selection, promotion, and each Sentinel's
+ * switch.
+ */
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
 import { count, list, moment, setting, span } from '../../util/text/numbers.ts';
@@ -8,7 +11,7 @@ import { type Step, step } from './explanation.ts';
 import { whyChosen, whyPassedOver } from './selection.ts';
 import type { MasterView } from './view.ts';
 
-/** The choice, and each replica that was passed over with the test that it failed. */
+/** Returns steps for the selected replica and for each rejected replica, with the reason. */
 export function selectionSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { leader, master, selectedAt, to } = failover;
   if (selectedAt === null || to === null) return [];
@@ -24,11 +27,11 @@ export function selectionSteps(evidence: Evidence, failover: RunFailover): Step[
   };
   return [
     step(selectedAt, leader, `chooses ${to}`, { because, rule: 'S-SELECT-3', numbers }),
-    ...passedOver(view, to, selectedAt),
+    ...rejectedReplicaSteps(view, to, selectedAt),
   ];
 }
 
-function passedOver(view: MasterView, to: string | null, selectedAt: number): Step[] {
+function rejectedReplicaSteps(view: MasterView, to: string | null, selectedAt: number): Step[] {
   const chosen = view.replicas.find(({ name }) => name === to);
   return view.replicas.flatMap((replica) => {
     if (replica === chosen) return [];
@@ -38,7 +41,7 @@ function passedOver(view: MasterView, to: string | null, selectedAt: number): St
   });
 }
 
-/** No replica is fit: each with the test that it fails. */
+/** Returns steps for an attempt without an eligible replica, with the check that each replica failed. */
 export function noGoodReplicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { leader, master, abortedAt } = failover;
   const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt!);
@@ -51,11 +54,11 @@ export function noGoodReplicaSteps(evidence: Evidence, failover: RunFailover): S
   const numbers = { replicas: view.replicas.length, notBeforeMs: view.nextAttemptAt! };
   return [
     step(abortedAt, leader, what, { because, rule: 'S-FSM-4', numbers }),
-    ...passedOver(view, null, abortedAt!),
+    ...rejectedReplicaSteps(view, null, abortedAt!),
   ];
 }
 
-/** SLAVEOF NO ONE, and when the leader could see that it was obeyed. */
+/** Returns steps for SLAVEOF NO ONE and for the INFO reply in which the leader sees the promotion. */
 export function promotionSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { leader, master, to, selectedAt, promotedAt } = failover;
   if (selectedAt === null || to === null) return [];
@@ -71,11 +74,15 @@ export function promotionSteps(evidence: Evidence, failover: RunFailover): Step[
   }
   if (promotedAt === null) return steps;
   const view = sent && viewAt(evidence, leader, master, '+failover-state-wait-promotion', sent.t);
-  steps.push(noticedStep(failover, view, became?.t ?? null));
+  steps.push(promotionSeenStep(failover, view, became?.t ?? null));
   return steps;
 }
 
-function noticedStep(failover: RunFailover, view: MasterView | undefined, becameAt: number | null): Step {
+function promotionSeenStep(
+  failover: RunFailover,
+  view: MasterView | undefined,
+  becameAt: number | null,
+): Step {
   const { leader, to, promotedAt } = failover;
   const waited = becameAt === null ? null : promotedAt! - becameAt;
   const what = `sees in INFO that ${to} is a master${waited === null ? '' : `, ${span(waited)} later`}, and names it from now on when asked`;
@@ -96,7 +103,10 @@ function noticedStep(failover: RunFailover, view: MasterView | undefined, became
   });
 }
 
-/** Who names the new master when: the others by hello, the leader last. */
+/**
+ * Returns steps for each Sentinel's switch to the new master: the others through a hello message, the leader
+ * last.
+ */
 export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { promotedAt, leader, master, to, switchAt } = failover;
   if (promotedAt === null) return [];
@@ -105,7 +115,7 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
     return event.t >= promotedAt && event.node !== leader && change.master === master && change.to === to;
   });
   const first = others.filter((event) => others.find(({ node }) => node === event.node) === event);
-  const groups = groupByMoment(first, 50);
+  const groups = groupByTime(first, 50);
   return [
     ...groups.map((events) => {
       const names = events.map(({ node }) => node);
@@ -114,7 +124,7 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
         names.length === 1 ? names[0]! : null,
         `${names.length === 1 ? '' : `${list(names)} `}${names.length === 1 ? 'names' : 'name'} ${to} (+switch-master)`,
         {
-          because: `a hello of ${senderOf(evidence, events[0]!) ?? leader} says so, with a greater configuration epoch`,
+          because: `a hello of ${helloSenderOf(evidence, events[0]!) ?? leader} says so, with a greater configuration epoch`,
           rule: 'S-HELLO-10',
           numbers: { epoch: failover.epoch },
         },
@@ -125,7 +135,7 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
   ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
 }
 
-function groupByMoment(events: readonly RunEvent[], windowMs: number): RunEvent[][] {
+function groupByTime(events: readonly RunEvent[], windowMs: number): RunEvent[][] {
   const groups: RunEvent[][] = [];
   for (const event of events) {
     const last = groups.at(-1);
@@ -135,21 +145,21 @@ function groupByMoment(events: readonly RunEvent[], windowMs: number): RunEvent[
   return groups;
 }
 
-function senderOf({ story }: Evidence, event: RunEvent): string | undefined {
+function helloSenderOf({ story }: Evidence, event: RunEvent): string | undefined {
   const update = (story.byEvent.get('+config-update-from') ?? []).findLast(
     ({ node, t }) => node === event.node && t <= event.t && event.t - t < 50,
   );
   return update === undefined ? undefined : parseInstance(update.message).host;
 }
 
-const RECONFIGURATION = new Set(['+slave-reconf-sent', '+slave-reconf-done', '-slave-reconf-sent-timeout']);
+const RECONF_EVENTS = new Set(['+slave-reconf-sent', '+slave-reconf-done', '-slave-reconf-sent-timeout']);
 
-/** How long each remaining replica took to follow. */
+/** Returns steps for the reconfiguration of the remaining replicas, with the time each took. */
 function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { promotedAt, leader, switchAt, to } = failover;
   const events = eventsIn(
     evidence,
-    RECONFIGURATION,
+    RECONF_EVENTS,
     promotedAt!,
     switchAt ?? evidence.document.durationMs,
   ).filter(({ node, message }) => node === leader && parseInstance(message).master === failover.master);
@@ -168,8 +178,9 @@ function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
       ({ t, node, event: name }) =>
         node === host && t >= promotedAt! && t <= event.t && name === 'full-resync-done',
     );
-    const copy = resync === undefined ? '' : `; it needed a full copy, which it had at ${moment(resync.t)}`;
-    const took = sent === undefined ? '' : `, ${span(event.t - sent.t)} after it was told${copy}`;
+    const resyncText =
+      resync === undefined ? '' : `; it needed a full copy, which it had at ${moment(resync.t)}`;
+    const took = sent === undefined ? '' : `, ${span(event.t - sent.t)} after it was told${resyncText}`;
     const numbers: Record<string, number> = sent === undefined ? {} : { tookMs: event.t - sent.t };
     return event.event === '+slave-reconf-done'
       ? [

@@ -1,4 +1,4 @@
-/** Why a client's writes were refused, span by span. */
+/** Explains why a client's writes were refused, with one finding per period. */
 import { EVENTS } from '../../../models/events.ts';
 import { lookUp } from '../../../models/lookUp.ts';
 import { isFault, isRepair } from '../../domain/document/actions/actions.ts';
@@ -10,17 +10,19 @@ import { actionStep } from './downSteps.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, inOrder, type Step, step } from './explanation.ts';
 
-/** What a refusal says, and the events that begin and end such a time. */
-interface Refusal {
+/**
+ * The meaning of one kind of refusal, and the events that typically begin and end a period of such refusals.
+ */
+interface RefusalKindInfo {
   readonly why: string;
   readonly rule?: string;
   readonly begins?: readonly string[];
-  /** How long before the first refusal its cause may lie. */
+  /** How far before the first refusal to search for its cause. */
   readonly backMs?: number;
   readonly ends?: readonly string[];
 }
 
-const REFUSALS: Readonly<Record<string, Refusal>> = {
+const REFUSAL_KINDS: Readonly<Record<string, RefusalKindInfo>> = {
   NOMASTER: {
     why: 'no Sentinel that it asked names a node that can be reached and says that it is a master',
     rule: 'R-CLI-1',
@@ -65,52 +67,56 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
   REFUSED: { why: 'nothing listens at the node', rule: 'R-CLI-4' },
   UNREACHABLE: { why: 'the network knows no way to the node', rule: 'R-CLI-4' },
 };
-const UNKNOWN: Refusal = { why: 'the answer of the node' };
-const BEGINS = ['exited', 'loading'];
-const BACK_MS = 2500;
-const ENDS = ['+promoted-slave', '+switch-master', 'role-changed', 'ready', 'writes-accepted'];
+const UNKNOWN_REFUSAL: RefusalKindInfo = { why: 'the answer of the node' };
+const DEFAULT_BEGIN_EVENTS = ['exited', 'loading'];
+const DEFAULT_LOOKBACK_MS = 2500;
+const DEFAULT_END_EVENTS = ['+promoted-slave', '+switch-master', 'role-changed', 'ready', 'writes-accepted'];
 
-function refusalOf(kind: string): Refusal {
-  return lookUp(REFUSALS, kind) ?? UNKNOWN;
+function refusalOf(kind: string): RefusalKindInfo {
+  return lookUp(REFUSAL_KINDS, kind) ?? UNKNOWN_REFUSAL;
 }
 
 interface RefusedSpan {
   readonly from: number;
-  /** Null: to the end of the run. */
+  /** Null if the period lasts to the end of the run. */
   readonly until: number | null;
-  /** Null: not known. */
+  /** The number of refused writes, or null if unknown. */
   readonly writes: number | null;
 }
 
-/** A span shorter than this, with a single write, is not worth a finding of its own. */
-const SHORT_MS = 300;
+/** Periods of refused writes that are less than this far apart are merged. */
+const MERGE_GAP_MS = 300;
 
-/** One finding for each span of refused writes of a client. */
+/** Returns one finding for each period in which a client's writes were refused. */
 export function refusedFindings(evidence: Evidence, client: RunClient): Finding[] {
   return spansOf(evidence, client).flatMap((each) => {
     const kinds = kindsIn(client, each);
-    return kinds.length === 0 ? [] : [refusedFinding(evidence, client, each, kinds)];
+    return kinds.length === 0 ? [] : [refusedWritesFinding(evidence, client, each, kinds)];
   });
 }
 
-/** It waits for what others write, and writes nothing itself. */
+/** True if the client only receives (reads, jobs or messages) and writes nothing itself. */
 function isReceiver(client: RunClient): client is RunClient & { readonly received: RunReceived } {
   return client.received !== undefined && client.acked === 0 && client.gaps.length === 0;
 }
 
-/** What a client asks for: that none comes, and that the next one does. */
-const WISHES: Readonly<Record<RunReceived['wanted'], { readonly none: string; readonly next: string }>> = {
+/** For each kind of receiving client, the texts for an outage (`none`) and for its end (`next`). */
+const RECEIVER_TEXTS: Readonly<
+  Record<RunReceived['wanted'], { readonly none: string; readonly next: string }>
+> = {
   read: { none: 'no read answered', next: 'the next read is answered' },
   job: { none: 'no job came', next: 'the next job comes' },
   message: { none: 'no message came', next: 'the next message comes' },
 };
-const WRITES = { none: 'no write acknowledged', next: 'the next write is acknowledged' };
+const WRITER_TEXTS = { none: 'no write acknowledged', next: 'the next write is acknowledged' };
 
-function wishOf(client: RunClient): typeof WRITES {
-  return isReceiver(client) ? WISHES[client.received.wanted] : WRITES;
+function outageTextsOf(client: RunClient): typeof WRITER_TEXTS {
+  return isReceiver(client) ? RECEIVER_TEXTS[client.received.wanted] : WRITER_TEXTS;
 }
 
-/** Spans that belong together: an acknowledged write or two between refusals does not end a span. */
+/**
+ * Returns the client's outage periods. An acknowledged write or two between refusals does not end a period.
+ */
 function spansOf(evidence: Evidence, client: RunClient): RefusedSpan[] {
   const { durationMs } = evidence.document;
   if (isReceiver(client)) {
@@ -127,14 +133,17 @@ function spansOf(evidence: Evidence, client: RunClient): RefusedSpan[] {
     const begin =
       from ?? Math.min(...Object.values(client.refusedAt).map(([first]) => first), to ?? Infinity);
     const last = spans.at(-1);
-    if (last !== undefined && last.until !== null && begin - last.until < SHORT_MS) {
+    if (last !== undefined && last.until !== null && begin - last.until < MERGE_GAP_MS) {
       spans[spans.length - 1] = { from: last.from, until: to, writes: (last.writes ?? 0) + writes };
     } else spans.push({ from: begin, until: to, writes });
   }
   return spans;
 }
 
-/** Gaps, and the refusals outside of them: recorders do not list a gap that is open at the end. */
+/**
+ * Returns the client's gaps plus one period for refusals outside them, because recorders omit a gap that is
+ * still open at the end.
+ */
 function spansOfDocument({ gaps, refusedAt }: RunClient, durationMs: number): RefusedSpan[] {
   const spans = gaps.map(([from, until]): RefusedSpan => ({ from, until, writes: null }));
   const covered = (t: number) => gaps.some(([from, until]) => t >= from && t <= until);
@@ -142,14 +151,14 @@ function spansOfDocument({ gaps, refusedAt }: RunClient, durationMs: number): Re
   if (outside.length === 0) return spans;
   const from = Math.min(...outside.map(([first, last]) => (covered(first) ? last : first)));
   const last = Math.max(...outside.map((when) => when[1]));
-  spans.push({ from, until: durationMs - last < OPEN_MS ? null : last, writes: null });
+  spans.push({ from, until: durationMs - last < OPEN_END_MS ? null : last, writes: null });
   return spans;
 }
 
-/** A refusal this close to the end of the run leaves the span open. */
-const OPEN_MS = 1500;
+/** A period whose last refusal is this close to the end of the run counts as still open. */
+const OPEN_END_MS = 1500;
 
-/** The kinds of refusal that fall in a span, the first first. */
+/** Returns the kinds of refusal that occur in a period, earliest first. */
 function kindsIn({ refused, refusedAt }: RunClient, { from, until }: RefusedSpan): string[] {
   return Object.keys(refused)
     .filter((kind) => {
@@ -159,16 +168,16 @@ function kindsIn({ refused, refusedAt }: RunClient, { from, until }: RefusedSpan
     .sort((a, b) => (refusedAt[a]?.[0] ?? 0) - (refusedAt[b]?.[0] ?? 0));
 }
 
-function refusedFinding(
+function refusedWritesFinding(
   evidence: Evidence,
   client: RunClient,
-  where: RefusedSpan,
+  period: RefusedSpan,
   kinds: readonly string[],
 ): Finding {
-  const { from, until, writes } = where;
+  const { from, until, writes } = period;
   const length = (until ?? evidence.document.durationMs) - from;
-  const wish = wishOf(client);
-  const how = writes === null ? wish.none : `${count(writes, 'write')} refused`;
+  const texts = outageTextsOf(client);
+  const how = writes === null ? texts.none : `${count(writes, 'write')} refused`;
   return {
     kind: 'refused-writes',
     subject: client.name,
@@ -176,9 +185,9 @@ function refusedFinding(
     at: from,
     until,
     steps: inOrder([
-      ...causeSteps(evidence, client, kinds, where),
-      ...kinds.map((kind) => kindStep(evidence, client, kind, where, kinds.length === 1)),
-      ...(until === null ? [] : endSteps(evidence, kinds, from, until, wish.next)),
+      ...causeSteps(evidence, client, kinds, period),
+      ...kinds.map((kind) => kindStep(evidence, client, kind, period, kinds.length === 1)),
+      ...(until === null ? [] : endSteps(evidence, kinds, from, until, texts.next)),
     ]),
     ahead: until === null ? writeAhead(evidence, client.name) : null,
     toChange: [],
@@ -190,13 +199,13 @@ function kindStep(
   evidence: Evidence,
   client: RunClient,
   kind: string,
-  where: RefusedSpan,
-  alone: boolean,
+  period: RefusedSpan,
+  isOnlyKind: boolean,
 ): Step {
-  const at = firstRefusal(client, kind, where);
+  const at = firstRefusalAt(client, kind, period);
   const server = serverRefusal(evidence, client, kind, at);
   const { why, rule } = { ...refusalOf(kind), ...server };
-  const writes = writesOf(client, kind, where, alone);
+  const writes = countRefusals(client, kind, period, isOnlyKind);
   const total = lookUp(client.refused, kind) ?? 0;
   const howMany =
     writes === null
@@ -210,46 +219,63 @@ function kindStep(
   });
 }
 
-/** What the server itself had against the first write that it refused so; undefined: not known. */
+/**
+ * Returns the reason, from the server's own state, for the client's first refusal of this kind. Undefined if
+ * unknown.
+ */
 function serverRefusal({ run }: Evidence, { name }: RunClient, kind: string, first: number | null) {
   if (first === null) return undefined;
   return run?.refusals.find((refusal) => refusal.client === name && refusal.kind === kind);
 }
 
-/** How many refusals of a kind fell in a span; null: not known. */
-function writesOf(client: RunClient, kind: string, where: RefusedSpan, alone: boolean): number | null {
+/** Returns the number of refusals of one kind in a period, or null if unknown. */
+function countRefusals(
+  client: RunClient,
+  kind: string,
+  period: RefusedSpan,
+  isOnlyKind: boolean,
+): number | null {
   const when = lookUp(client.refusedAt, kind);
   const whole =
-    when !== undefined && when[0] >= where.from && when[1] <= (where.until ?? Number.POSITIVE_INFINITY);
+    when !== undefined && when[0] >= period.from && when[1] <= (period.until ?? Number.POSITIVE_INFINITY);
   if (whole) return lookUp(client.refused, kind) ?? 0;
-  return alone ? where.writes : null;
+  return isOnlyKind ? period.writes : null;
 }
 
-/** When the first refusal of a kind in a span was; null: not known, as the kind occurs in an earlier span too. */
-function firstRefusal(client: RunClient, kind: string, { from }: RefusedSpan): number | null {
+/**
+ * Returns the time of the first refusal of one kind in a period. Null if unknown because the kind also occurs
+ * in an earlier period.
+ */
+function firstRefusalAt(client: RunClient, kind: string, { from }: RefusedSpan): number | null {
   const first = lookUp(client.refusedAt, kind)?.[0];
   return first !== undefined && first >= from ? first : null;
 }
 
-/** A recorder's clocks and ours may differ by this much. */
-const SLACK_MS = 5;
-/** Where the first refusal of a span is not known, it is at most about this long after the last acknowledgement. */
-const UNSURE_MS = 1000;
+/** Tolerance for clock differences between the timestamps of a recorded run. */
+const CLOCK_TOLERANCE_MS = 5;
+/**
+ * If the time of a period's first refusal is unknown, it is assumed to be at most this long after the last
+ * acknowledgement.
+ */
+const FIRST_REFUSAL_WINDOW_MS = 1000;
 
-/** The last fault, and the last fitting event, before the first refusal of each kind in the span. */
+/**
+ * Returns steps for the last fault and the last matching event before the first refusal of each kind in the
+ * period.
+ */
 function causeSteps(
   evidence: Evidence,
   client: RunClient,
   kinds: readonly string[],
-  where: RefusedSpan,
+  period: RefusedSpan,
 ): Step[] {
   const { document } = evidence;
   const steps = new Map<string, Step>();
   for (const kind of kinds) {
-    const first = firstRefusal(client, kind, where);
-    const { begins = BEGINS, backMs = BACK_MS } = refusalOf(kind);
-    const latest = first === null ? where.from + UNSURE_MS : first + SLACK_MS;
-    const before = (t: number) => t >= (first ?? where.from) - backMs && t <= latest;
+    const first = firstRefusalAt(client, kind, period);
+    const { begins = DEFAULT_BEGIN_EVENTS, backMs = DEFAULT_LOOKBACK_MS } = refusalOf(kind);
+    const latest = first === null ? period.from + FIRST_REFUSAL_WINDOW_MS : first + CLOCK_TOLERANCE_MS;
+    const before = (t: number) => t >= (first ?? period.from) - backMs && t <= latest;
     const action = document.actions.findLast((each) => before(each.t) && isFault(each));
     const server = serverRefusal(evidence, client, kind, first)?.node;
     const event = document.events.findLast(
@@ -262,25 +288,33 @@ function causeSteps(
   return [...steps.values()];
 }
 
-/** The nodes and clients that an action is done to: its arguments say more, such as that a disk is full. */
+/**
+ * Returns the nodes and clients among an action's arguments, without other arguments such as `full` for a
+ * disk.
+ */
 function targetsOf({ story, document }: Evidence, action: RunAction): readonly string[] {
   const { sentinels, redis } = story.cast;
   const known = new Set([...sentinels, ...redis, ...document.clients.map(({ name }) => name)]);
   return [...new Set(action.args.flat().map(String))].filter((name) => known.has(name));
 }
 
-/** An event in the words of the glossary, with the node that it is about. */
+/**
+ * Returns a step that describes an event by its meaning in `EVENTS`, with the node that the event is about.
+ */
 function eventStep({ t, node, event, message }: RunEvent): Step {
   if (event === 'role-changed') return step(t, node, `becomes a ${message.replace(' ', ' of ')}`);
-  const about = /^[+-]/.test(event) ? parseSwitch(message).to || parseInstance(message).host : message;
+  const subject = /^[+-]/.test(event) ? parseSwitch(message).to || parseInstance(message).host : message;
   const meaning = lookUp(EVENTS, event)?.meaning ?? event;
-  return step(t, node, about === '' || event === 'exited' ? meaning : `${meaning} (${about})`);
+  return step(t, node, subject === '' || event === 'exited' ? meaning : `${meaning} (${subject})`);
 }
 
-/** What let the first write through again is looked for this long before it. */
-const ENDING_MS = 2500;
+/** How far before the end of a period to search for the event that ended it. */
+const END_LOOKBACK_MS = 2500;
 
-/** The last event before the first write that may have let it through. */
+/**
+ * Returns steps for the end of a period: the last event or repair that may have ended it, then the first
+ * success.
+ */
 function endSteps(
   evidence: Evidence,
   kinds: readonly string[],
@@ -288,8 +322,8 @@ function endSteps(
   until: number,
   next: string,
 ): Step[] {
-  const { ends = ENDS } = refusalOf(kinds.at(-1) ?? '');
-  const recent = (t: number) => t > from && t <= until && until - t < ENDING_MS;
+  const { ends = DEFAULT_END_EVENTS } = refusalOf(kinds.at(-1) ?? '');
+  const recent = (t: number) => t > from && t <= until && until - t < END_LOOKBACK_MS;
   const event = evidence.document.events.findLast(
     ({ t, event: name, message }) =>
       recent(t) && ends.includes(name) && (name !== 'role-changed' || message === 'master'),

@@ -1,4 +1,4 @@
-/** Why a replica was chosen, or passed over: the model's reasons in words. */
+/** Describes why Sentinel selected or rejected a replica for promotion. */
 import { compareCandidates, type Unfitness } from '../../../models/sentinel/selection.ts';
 import { list, setting, span, thousands } from '../../util/text/numbers.ts';
 import type { Step } from './explanation.ts';
@@ -6,68 +6,71 @@ import type { ReplicaView } from './view.ts';
 
 type Reason = Pick<Step, 'because' | 'rule' | 'numbers'>;
 
-interface Words {
+interface IneligibilityText {
   because(unfitness: Unfitness, replica: ReplicaView): string;
-  /** What would make replicas of these names fit. */
-  cure(names: string): string;
+  /** Returns the fix that would make the named replicas eligible. */
+  fix(names: string): string;
 }
 
-const UNFIT: Readonly<Record<Unfitness['test'], Words>> = {
+const INELIGIBILITY_TEXTS: Readonly<Record<Unfitness['test'], IneligibilityText>> = {
   down: {
     because: () => 'the leader itself holds it for down (SDOWN)',
-    cure: (names) => `bring ${names} back`,
+    fix: (names) => `bring ${names} back`,
   },
   disconnected: {
     because: () => 'the leader has no connection to it',
-    cure: (names) => `let the Sentinels reach ${names}`,
+    fix: (names) => `let the Sentinels reach ${names}`,
   },
   silent: {
     because: ({ forMs, limitMs }) =>
       `its last valid reply is ${span(forMs)} old, more than the ${setting(limitMs)} allowed`,
-    cure: (names) => `let ${names} answer PING again`,
+    fix: (names) => `let ${names} answer PING again`,
   },
   'priority-0': {
     because: () => 'replica-priority 0: never to be promoted',
-    cure: (names) => `give ${names} a replica-priority above 0`,
+    fix: (names) => `give ${names} a replica-priority above 0`,
   },
   'old-info': {
     because: ({ forMs, limitMs }, { lastInfoAt }) =>
       lastInfoAt === null
         ? 'the leader has never had an INFO of it'
         : `its last INFO is ${span(forMs)} old, more than the ${setting(limitMs)} allowed`,
-    cure: (names) => `let ${names} answer INFO again`,
+    fix: (names) => `let ${names} answer INFO again`,
   },
   'link-down': {
     because: ({ forMs, limitMs }) =>
       `link to the master down ${span(forMs)}, more than the ${span(limitMs)} allowed`,
-    cure: (names) =>
+    fix: (names) =>
       `REPLICAOF NO ONE at the one of ${names} that has the best data: without a master a node counts as fit`,
   },
 };
 
-/** What would make these replicas fit, one sentence for each test that they fail. */
+/** Returns the fixes that would make these replicas eligible, one for each failed check. */
 export function curesOf(replicas: readonly ReplicaView[]): string[] {
   const byTest = new Map<Unfitness['test'], string[]>();
   for (const { unfitness, name } of replicas) {
     if (unfitness !== null) byTest.set(unfitness.test, [...(byTest.get(unfitness.test) ?? []), name]);
   }
-  return [...byTest].map(([test, names]) => UNFIT[test].cure(list(names)));
+  return [...byTest].map(([test, names]) => INELIGIBILITY_TEXTS[test].fix(list(names)));
 }
 
-/** Why this replica is not the chosen one; null when nothing speaks against it. */
+/**
+ * Returns why this replica was not selected. Null if it is eligible and does not rank below a selected
+ * replica.
+ */
 export function whyPassedOver(replica: ReplicaView, chosen: ReplicaView | undefined): Reason | null {
   const { unfitness } = replica;
   if (unfitness !== null) {
     const { forMs, limitMs, test } = unfitness;
     const numbers: Step['numbers'] = limitMs === 0 ? {} : { forMs, limitMs };
-    return { because: UNFIT[test].because(unfitness, replica), rule: 'S-SELECT-2', numbers };
+    return { because: INELIGIBILITY_TEXTS[test].because(unfitness, replica), rule: 'S-SELECT-2', numbers };
   }
   if (chosen === undefined || compareCandidates(replica, chosen) < 0) return null;
-  return { because: lostAgainst(replica, chosen), rule: 'S-SELECT-3', numbers: {} };
+  return { because: whyRankedLower(replica, chosen), rule: 'S-SELECT-3', numbers: {} };
 }
 
-/** Both are fit, and the other one comes first. */
-function lostAgainst(replica: ReplicaView, other: ReplicaView): string {
+/** Describes why an eligible replica ranks below another: priority, offset or run id. */
+function whyRankedLower(replica: ReplicaView, other: ReplicaView): string {
   const { slavePriority, slaveReplOffset, runId } = replica;
   if (slavePriority !== other.slavePriority) {
     return `replica-priority ${slavePriority}; ${other.name} has ${other.slavePriority}, and the lower number is preferred`;
@@ -79,7 +82,7 @@ function lostAgainst(replica: ReplicaView, other: ReplicaView): string {
   return `same priority and offset (${offset}) as ${other.name}, but a greater run id: ${runId.slice(0, 8)}… against ${other.runId.slice(0, 8)}…`;
 }
 
-/** What put the chosen one first. */
+/** Describes why the selected replica ranks first. */
 export function whyChosen(chosen: ReplicaView, all: readonly ReplicaView[]): string {
   const rivals = all.filter((replica) => replica !== chosen && replica.unfitness === null);
   if (rivals.length === 0)

@@ -1,4 +1,7 @@
-/** Why servers refused writes, by their own state: found by going back to when each client first heard it. */
+/**
+ * Finds out from a server's own state why it refused writes, by replaying the run up to each client's first
+ * refusal.
+ */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../../models/redis/index.ts';
 import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
@@ -9,42 +12,44 @@ import { count, span } from '../../util/text/numbers.ts';
 import { toMs } from '../../util/time.ts';
 import type { Step } from './explanation.ts';
 
-/** The first refusal of a kind that a client heard. */
+/** The first refusal of one kind that a client received, with the server's reason. */
 export interface ServerRefusal {
   readonly client: string;
   readonly kind: string;
   readonly node: string;
   readonly why: string;
-  /** Where it is not the rule of all refusals of this kind. */
+  /** Set if it differs from the general rule for this kind of refusal. */
   readonly rule?: string;
   readonly numbers?: Step['numbers'];
 }
 
-const KINDS = new Set(['OOM', 'MISCONF', 'READONLY', 'NOREPLICAS', 'LOADING']);
+const SERVER_REFUSAL_KINDS = new Set(['OOM', 'MISCONF', 'READONLY', 'NOREPLICAS', 'LOADING']);
 
-/** `again` plays the same run from its start. */
-export function serverRefusals({ cluster, zeroUs }: Simulation, again: () => Simulation): ServerRefusal[] {
-  const heard = cluster.scenario.clients.flatMap(({ name }) => {
+/** Returns each client's first refusal of each kind. `restart` creates a fresh simulation of the same run. */
+export function serverRefusals({ cluster, zeroUs }: Simulation, restart: () => Simulation): ServerRefusal[] {
+  const received = cluster.scenario.clients.flatMap(({ name }) => {
     const state = processOf(cluster, name).state as WriteRecord | null;
-    const refused = state?.refused.filter(({ kind }) => KINDS.has(kind)) ?? [];
+    const refused = state?.refused.filter(({ kind }) => SERVER_REFUSAL_KINDS.has(kind)) ?? [];
     return refused.map(({ kind, firstUs }) => ({ client: name, kind, atUs: firstUs - zeroUs }));
   });
-  if (heard.length === 0) return [];
-  const play = again();
-  heard.sort((a, b) => a.atUs - b.atUs);
-  return heard.flatMap(({ client, kind, atUs }) => {
-    play.runTo(atUs - 1);
-    const { connectedTo } = processOf(play.cluster, client).state as WriteRecord;
+  if (received.length === 0) return [];
+  const simulation = restart();
+  received.sort((a, b) => a.atUs - b.atUs);
+  return received.flatMap(({ client, kind, atUs }) => {
+    simulation.runTo(atUs - 1);
+    const { connectedTo } = processOf(simulation.cluster, client).state as WriteRecord;
     const node = notedIn(cluster)(connectedTo, client);
-    const server = node === undefined ? null : (processOf(play.cluster, node).state as RedisState | null);
+    const server =
+      node === undefined ? null : (processOf(simulation.cluster, node).state as RedisState | null);
     const refusal = server === null ? null : whyWritesRefused(server);
-    // A server that has changed its mind since, or refused a read, is not spoken for.
+    // Skip the refusal if the server's state has changed since it replied, or if the refused command was a
+    // read.
     if (node === undefined || refusal?.kind !== kind) return [];
-    return [{ client, kind, node, ...told(play.cluster, node, refusal) }];
+    return [{ client, kind, node, ...describeRefusal(simulation.cluster, node, refusal) }];
   });
 }
 
-function told(
+function describeRefusal(
   cluster: Cluster,
   node: string,
   refusal: WriteRefusal,

@@ -1,4 +1,4 @@
-/** Why Sentinels did not hold a master for down although it was away. */
+/** Explains why Sentinels did not mark an unavailable master as down. */
 
 import { isFault } from '../../domain/document/actions/actions.ts';
 import { list, roughly, setting, span } from '../../util/text/numbers.ts';
@@ -7,81 +7,84 @@ import { downAfterOf, type Evidence, looksIn } from './evidence.ts';
 import { type Step, step, stepOf } from './explanation.ts';
 import { probeEveryUs } from './observe.ts';
 
-/** Answers come once a second: a shorter silence says nothing. */
+/** PING replies arrive about once a second, so a shorter silence is normal. */
 export const ALIVE_MS = 1500;
 
-/** A node that is back is noticed at the next reconnection, up to a second later. */
-const NOTICE_MS = 1200;
+/** Sentinel notices a recovered node at its next reconnection, up to a second later. */
+const RECONNECT_DELAY_MS = 1200;
 
-/** Why a Sentinel saw nothing. */
-interface Unseen {
+/** The reason why a Sentinel did not mark the master as down. */
+interface UndetectedReason {
   readonly reason: 'off' | 'elsewhere' | 'tilt' | 'silent' | 'alive' | 'unknown';
   readonly at: number;
-  /** What it did, for one Sentinel or several. */
+  /** The step text, worded to follow the name of one Sentinel or several. */
   readonly what: string;
   readonly because: string;
   readonly rule: string | null;
   readonly numbers: Step['numbers'];
 }
 
-/** Sentinels with the same reason. */
-export interface UnseenGroup extends Unseen {
+/** Sentinels that share the same reason. */
+export interface UnseenGroup extends UndetectedReason {
   readonly step: Step;
-  /** Ends a title. */
+  /** A short form of the reason, which ends the title of the finding. */
   readonly words: string;
 }
 
-/** One group for each reason. */
-export function unseenGroups(evidence: Evidence, episode: Episode): UnseenGroup[] {
-  if (evidence.run === null) return unseenInDocument(evidence, episode);
-  const groups = new Map<string, { nodes: string[]; longest: Unseen }>();
+/** Groups the Sentinels that did not mark the master as down by their reason. */
+export function unseenGroups(evidence: Evidence, incident: Episode): UnseenGroup[] {
+  if (evidence.run === null) return undetectedInDocument(evidence, incident);
+  const groups = new Map<string, { nodes: string[]; longest: UndetectedReason }>();
   for (const node of evidence.story.cast.sentinels) {
-    if (episode.sdowns.some(({ sentinel }) => sentinel === node)) continue;
-    const unseen = whyUnseen(evidence, episode, node);
-    const key = `${unseen.reason} ${unseen.what}`;
-    const group = groups.get(key) ?? { nodes: [], longest: unseen };
+    if (incident.sdowns.some(({ sentinel }) => sentinel === node)) continue;
+    const undetected = whyUndetected(evidence, incident, node);
+    const key = `${undetected.reason} ${undetected.what}`;
+    const group = groups.get(key) ?? { nodes: [], longest: undetected };
     group.nodes.push(node);
-    if ((unseen.numbers.silenceMs ?? 0) > (group.longest.numbers.silenceMs ?? 0)) group.longest = unseen;
+    if ((undetected.numbers.silenceMs ?? 0) > (group.longest.numbers.silenceMs ?? 0))
+      group.longest = undetected;
     groups.set(key, group);
   }
-  return [...groups.values()].map(({ nodes, longest }) => grouped(nodes, longest));
+  return [...groups.values()].map(({ nodes, longest }) => createGroup(nodes, longest));
 }
 
-function grouped(nodes: readonly string[], unseen: Unseen): UnseenGroup {
-  const { at, what, because } = unseen;
+function createGroup(nodes: readonly string[], undetected: UndetectedReason): UnseenGroup {
+  const { at, what, because } = undetected;
   return {
-    ...unseen,
-    step: stepOf(at, nodes, what, unseen),
+    ...undetected,
+    step: stepOf(at, nodes, what, undetected),
     words: because === '' ? `${list(nodes)} ${what}` : because,
   };
 }
 
-function whyUnseen(evidence: Evidence, episode: Episode, node: string): Unseen {
+function whyUndetected(evidence: Evidence, incident: Episode, node: string): UndetectedReason {
   const { durationMs } = evidence.document;
-  const { master, host, from, troubleUntil } = episode;
-  const end = episode.until ?? durationMs;
-  const looks = looksIn(evidence, master, from, end + NOTICE_MS).filter((look) => look.node === node);
-  const longest = looks.reduce(
-    (best, look) => (look.view.silenceMs > best.view.silenceMs ? look : best),
-    looks[0]!,
+  const { master, host, from, faultUntil } = incident;
+  const end = incident.until ?? durationMs;
+  const observations = looksIn(evidence, master, from, end + RECONNECT_DELAY_MS).filter(
+    (observation) => observation.node === node,
   );
-  const troubleEnd = troubleUntil ?? end;
-  const last = looks.findLast(({ t }) => t < troubleEnd)?.t ?? from;
-  const without = { because: '', rule: null, numbers: {} };
-  if (longest === undefined || last < troubleEnd - probeEveryUs(durationMs * 1000) / 500) {
-    return { reason: 'off', at: last, what: 'saw nothing: not running', ...without };
+  const longest = observations.reduce(
+    (best, observation) => (observation.view.silenceMs > best.view.silenceMs ? observation : best),
+    observations[0]!,
+  );
+  const faultEnd = faultUntil ?? end;
+  const last = observations.findLast(({ t }) => t < faultEnd)?.t ?? from;
+  const defaults = { because: '', rule: null, numbers: {} };
+  if (longest === undefined || last < faultEnd - probeEveryUs(durationMs * 1000) / 500) {
+    return { reason: 'off', at: last, what: 'saw nothing: not running', ...defaults };
   }
   const { t, view } = longest;
   if (view.host !== host) {
     const what = `named ${view.host} as master: what becomes of ${host} starts no failover`;
-    return { reason: 'elsewhere', at: t, what, ...without };
+    return { reason: 'elsewhere', at: t, what, ...defaults };
   }
   if (view.tilt) {
-    return { reason: 'tilt', at: t, what: 'judged nothing, in TILT', ...without, rule: 'S-TILT-4' };
+    return { reason: 'tilt', at: t, what: 'judged nothing, in TILT', ...defaults, rule: 'S-TILT-4' };
   }
   const { silenceMs, downAfterMs } = view;
-  const struck = episode.actions.some((action) => isFault(action) && !action.do.startsWith('cut'));
-  const isSilent = struck || silenceMs > ALIVE_MS;
+  const hasFault = incident.actions.some((action) => isFault(action) && !action.do.startsWith('cut'));
+  const isSilent = hasFault || silenceMs > ALIVE_MS;
   return {
     reason: isSilent ? 'silent' : 'alive',
     at: t,
@@ -94,26 +97,29 @@ function whyUnseen(evidence: Evidence, episode: Episode, node: string): Unseen {
   };
 }
 
-/** From a document only the length of the fault can be held against down-after. */
-function unseenInDocument(evidence: Evidence, { master, host, from, until, sdowns }: Episode): UnseenGroup[] {
+/** Without a simulation, the only possible check is to compare the fault's duration with down-after. */
+function undetectedInDocument(
+  evidence: Evidence,
+  { master, host, from, until, sdowns }: Episode,
+): UnseenGroup[] {
   if (sdowns.length > 0) return [];
   const downAfter = downAfterOf(evidence, master);
   const end = until ?? evidence.document.durationMs;
-  const away = end - from;
-  const isShort = downAfter !== null && away <= downAfter;
-  const because = isShort ? `it was away for ${span(away)}, and down-after is ${setting(downAfter)}` : '';
-  const numbers = { awayMs: away, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
+  const outageMs = end - from;
+  const isShort = downAfter !== null && outageMs <= downAfter;
+  const because = isShort ? `it was away for ${span(outageMs)}, and down-after is ${setting(downAfter)}` : '';
+  const numbers = { awayMs: outageMs, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
   const reason = isShort ? 'silent' : 'unknown';
-  const words = isShort ? because : `no Sentinel held it for down`;
-  const said = { because, rule: 'S-SDOWN-5', numbers };
+  const summary = isShort ? because : `no Sentinel held it for down`;
+  const details = { because, rule: 'S-SDOWN-5', numbers };
   return [
     {
       reason,
       at: end,
       what: '',
-      ...said,
-      words,
-      step: step(end, null, `no Sentinel held ${host} for down`, said),
+      ...details,
+      words: summary,
+      step: step(end, null, `no Sentinel held ${host} for down`, details),
     },
   ];
 }

@@ -1,4 +1,7 @@
-/** What a Sentinel knows about one master at an instant, with names for addresses and ms after time zero. */
+/**
+ * A Sentinel's view of one master at one instant, with node names instead of addresses and times in ms after
+ * time zero.
+ */
 import { reportedVoteCounts } from '../../../models/sentinel/election.ts';
 import { FAILOVER_STATE_TEXT, NONE, O_DOWN, S_DOWN, SLAVE } from '../../../models/sentinel/flags.ts';
 import { saysMasterDown } from '../../../models/sentinel/objectiveDown.ts';
@@ -11,41 +14,46 @@ import { type Address, type Instance, linkOf, type SentinelState } from '../../.
 import { type DownReason, downReason, silentSinceUs } from '../../../models/sentinel/subjectiveDown.ts';
 import { toMs } from '../../util/time.ts';
 
-/** Another Sentinel that this one knows. */
+/** Another Sentinel, as seen by this one. */
 export interface PeerView {
   readonly name: string;
-  /** It is connected, and not held for down. */
+  /** True if the peer is connected and not marked as down. */
   readonly reachable: boolean;
-  /** It said within the last 5 s that the master is down (S-ASK-2). */
+  /** True if the peer reported the master as down within the last 5 s (S-ASK-2). */
   readonly saysDown: boolean;
-  /** Whom it voted for, by its last answer, and in which epoch; null: nobody, or the answer is too old. */
+  /** The vote in the peer's last reply. Null if it reported none or the reply has expired. */
   readonly vote: { readonly candidate: string; readonly epoch: number } | null;
 }
 
 export interface ReplicaView extends Candidate {
   readonly name: string;
-  /** Why it could not be promoted now. */
+  /** Why the replica cannot be promoted now. Null if it is eligible. */
   readonly unfitness: Unfitness | null;
   readonly infoPeriodMs: number;
-  /** Null: there has been none. */
+  /** The time of the last INFO reply, or null if there has been none. */
   readonly lastInfoAt: number | null;
-  /** The role that its INFO shows, and since when this Sentinel knows. */
+  /** The role in the replica's INFO. `roleReportedAt` is when this Sentinel first saw that role. */
   readonly roleReported: 'master' | 'replica';
   readonly roleReportedAt: number;
-  /** What its demotion waits for, where it is a second master, and since when. */
+  /**
+   * If the replica reports itself as master: how long Sentinel waits before demoting it, why, and since when.
+   */
   readonly demotion: Pick<DemotionWait, 'waitMs' | 'reason'> & { readonly since: number };
 }
 
 export interface MasterView {
   readonly master: string;
-  /** The node that this Sentinel names as master. */
+  /** The node that this Sentinel reports as master. */
   readonly host: string;
-  /** Why it would be held for down now. */
+  /** Why the master would be marked as down now. Null if it would not be. */
   readonly downReason: DownReason | null;
-  /** How long nothing valid was heard (S-SDOWN-1), and from when that is counted. */
+  /** The time without a valid reply (S-SDOWN-1), counted from `silentSince`. */
   readonly silenceMs: number;
   readonly silentSince: number | null;
-  /** It has answered PING since then, but with an error, which is no valid reply (S-PING-4). */
+  /**
+   * True if the master has answered PING during the silence, but with an error, which is not a valid reply
+   * (S-PING-4).
+   */
   readonly answersWithErrors: boolean;
   readonly roleReportedAt: number;
   readonly subjectivelyDown: boolean;
@@ -56,11 +64,14 @@ export interface MasterView {
   readonly quorum: number;
   readonly attemptUnderWay: boolean;
   readonly failoverState: (typeof FAILOVER_STATE_TEXT)[number];
-  /** This Sentinel's own last vote; null: none. */
+  /** This Sentinel's own last vote, or null if it has not voted. */
   readonly vote: PeerView['vote'];
-  /** Before this no attempt starts (S-START-2); null: nothing holds it back. */
+  /** The earliest time of the next failover attempt (S-START-2). Null if there is no delay. */
   readonly nextAttemptAt: number | null;
-  /** Who voted for this Sentinel, as it counts them, and how many have to (S-ELECT-1, S-ELECT-2). */
+  /**
+   * The Sentinels whose votes this Sentinel counts for itself (S-ELECT-1). It needs `votesNeeded` to win
+   * (S-ELECT-2).
+   */
   readonly voters: readonly string[];
   readonly votesNeeded: number;
   readonly peers: readonly PeerView[];
@@ -68,11 +79,11 @@ export interface MasterView {
   readonly tilt: boolean;
 }
 
-/** How to read the state of one Sentinel. */
+/** Converts the addresses, ids and wall-clock times in one Sentinel's state to node names and run times. */
 export interface Reader {
   readonly name: string;
   readonly wallUs: number;
-  /** Wall clock → ms after time zero. */
+  /** Converts a wall-clock time to ms after time zero. */
   momentOf(wallUs: number): number;
   nameOf(address: Address): string;
   nameOfId(id: string): string;
@@ -105,8 +116,8 @@ function replicaView(state: SentinelState, replica: Instance, reader: Reader): R
   };
 }
 
-/** Tables have an order of their own, which means nothing to a reader. */
-function byName<Each extends { readonly name: string }>(views: Each[]): Each[] {
+/** Sorts views by name, because the order of Sentinel's hash tables means nothing to a reader. */
+function sortByName<Each extends { readonly name: string }>(views: Each[]): Each[] {
   return views.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
 }
 
@@ -121,7 +132,7 @@ function votersOf(
   return [...(own ? [reader.name] : []), ...others.map(({ address }) => reader.nameOf(address)).sort()];
 }
 
-/** The view of one master record. */
+/** Returns a Sentinel's view of one monitored master. */
 export function masterView(state: SentinelState, master: Instance, reader: Reader): MasterView {
   const link = linkOf(state, master);
   const since = silentSinceUs(link);
@@ -149,23 +160,26 @@ export function masterView(state: SentinelState, master: Instance, reader: Reade
     nextAttemptAt: nextUs === 0 ? null : reader.momentOf(nextUs),
     voters: votersOf(state, master, peers, reader),
     votesNeeded: votesNeeded(peers.length + 1, master.quorum),
-    peers: byName(peers.map((entry) => peerView(state, entry, reader))),
-    replicas: byName(replicas.map((replica) => replicaView(state, replica, reader))),
+    peers: sortByName(peers.map((entry) => peerView(state, entry, reader))),
+    replicas: sortByName(replicas.map((replica) => replicaView(state, replica, reader))),
     tilt: state.tilt,
   };
 }
 
-/** Who says that the master is down, the Sentinel itself first (S-ODOWN-1). */
+/** Returns the Sentinels that consider the master down, starting with `self` (S-ODOWN-1). */
 export function agreeing(view: MasterView, self: string): string[] {
   return [self, ...view.peers.filter(({ saysDown }) => saysDown).map(({ name }) => name)];
 }
 
-/** It can have no quorum, and nobody to promote. */
+/**
+ * True if the Sentinel knows no peers and no replicas, so it has neither votes to collect nor a replica to
+ * promote.
+ */
 export function knowsNobody({ peers, replicas }: MasterView): boolean {
   return peers.length === 0 && replicas.length === 0;
 }
 
-/** Others that this Sentinel cannot reach. */
+/** Returns the names of the peers that this Sentinel cannot reach. */
 export function unreachable({ peers }: MasterView): string[] {
   return peers.filter(({ reachable }) => !reachable).map(({ name }) => name);
 }

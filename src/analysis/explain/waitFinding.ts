@@ -1,4 +1,6 @@
-/** What a client waited for while nothing came to it, what ended that, and what would have ended it sooner. */
+/**
+ * Explains a client's long waits: what it waited for, what ended the wait, and which option would shorten it.
+ */
 
 import { mendsOf } from '../../domain/clients/mends.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
@@ -11,18 +13,21 @@ import type { Waker } from './overhear.ts';
 
 type Gap = readonly [number, number];
 
-interface Long {
+interface GapWaits {
   readonly gap: Gap;
   readonly waits: readonly ClientWait[];
   readonly text: string;
 }
 
-/** Only of a run that was simulated: nobody else hears a client wait. */
+/**
+ * Returns the findings for a client's long waits. Only simulated runs have any, because run results do not
+ * record waits.
+ */
 export function waitFindings(evidence: Evidence, client: RunClient): Finding[] {
   return longWaitsOf(evidence, client).map((each) => waitFinding(evidence, client, each));
 }
 
-/** Client → what it waited for, gap by gap, in short. */
+/** Returns, by client name, a one-line summary of the longest wait in each gap. */
 export function waitsInShort(evidence: Evidence): ReadonlyMap<string, readonly string[]> {
   const { clients } = evidence.document;
   return new Map(
@@ -30,40 +35,45 @@ export function waitsInShort(evidence: Evidence): ReadonlyMap<string, readonly s
   );
 }
 
-function longWaitsOf(evidence: Evidence, client: RunClient): Long[] {
-  const lines = evidence.run?.waits.get(client.name) ?? [];
+function longWaitsOf(evidence: Evidence, client: RunClient): GapWaits[] {
+  const waitsByConnection = evidence.run?.waits.get(client.name) ?? [];
   return gapsOf(client).flatMap((gap) => {
-    const [waits = []] = lines
-      .map((own) => own.filter((wait) => isIn(wait, gap)))
-      .sort((one, other) => longest(other) - longest(one));
-    return isMostOf(waits, gap) ? [{ gap, waits, text: inShort(waits, evidence.document.durationMs) }] : [];
+    const [waits = []] = waitsByConnection
+      .map((connectionWaits) => connectionWaits.filter((wait) => overlapsGap(wait, gap)))
+      .sort((one, other) => longestWaitMs(other) - longestWaitMs(one));
+    return coverMostOfGap(waits, gap)
+      ? [{ gap, waits, text: summarizeWaits(waits, evidence.document.durationMs) }]
+      : [];
   });
 }
 
-function inShort(waits: readonly ClientWait[], durationMs: number): string {
-  const worst = waits.find((wait) => lengthOf(wait) === longest(waits))!;
-  const lasts = span((worst.until ?? durationMs) - worst.from);
-  return `waited ${lasts} ${whatFor(worst)}${worst.until === null ? ', to the end' : ''}`;
+function summarizeWaits(waits: readonly ClientWait[], durationMs: number): string {
+  const worst = waits.find((wait) => lengthOf(wait) === longestWaitMs(waits))!;
+  const durationText = span((worst.until ?? durationMs) - worst.from);
+  return `waited ${durationText} ${waitTargetText(worst)}${worst.until === null ? ', to the end' : ''}`;
 }
 
 function gapsOf({ gaps, received }: Pick<RunClient, 'gaps' | 'received'>): readonly Gap[] {
   return [...gaps, ...(received?.gaps ?? [])].sort((a, b) => a[0] - b[0]);
 }
 
-function isIn({ from, until }: ClientWait, [start, end]: Gap): boolean {
+function overlapsGap({ from, until }: ClientWait, [start, end]: Gap): boolean {
   return from < end && (until === null || until > start);
 }
 
-/** Where it mostly asked, and was refused, that is told with the refusals. */
-function isMostOf(waits: readonly ClientWait[], [start, end]: Gap): boolean {
+/**
+ * True if the waits cover at least half of the gap. Otherwise the client mostly retried and was refused,
+ * which the refused-writes finding explains.
+ */
+function coverMostOfGap(waits: readonly ClientWait[], [start, end]: Gap): boolean {
   const within = waits.map(({ from, until }) => Math.min(until ?? end, end) - Math.max(from, start));
   return within.reduce((sum, each) => sum + each, 0) >= (end - start) / 2;
 }
 
 const lengthOf = ({ from, until }: ClientWait) => (until ?? Number.MAX_VALUE) - from;
-const longest = (waits: readonly ClientWait[]) => Math.max(0, ...waits.map(lengthOf));
+const longestWaitMs = (waits: readonly ClientWait[]) => Math.max(0, ...waits.map(lengthOf));
 
-function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }: Long): Finding {
+function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }: GapWaits): Finding {
   const [from, until] = gap;
   return {
     kind: 'waited',
@@ -71,34 +81,37 @@ function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }
     title: `${client.name}: ${text}`,
     at: from,
     until: until >= evidence.document.durationMs ? null : until,
-    steps: runsOf(waits).flatMap(([first, ...others]) => stepsOf(client.name, first!, others)),
+    steps: groupSimilarWaits(waits).flatMap(([first, ...others]) => stepsOf(client.name, first!, others)),
     ahead: null,
-    toChange: changesFor(evidence, client, gap),
+    toChange: fixesFor(evidence, client, gap),
     unknown: [],
   };
 }
 
-function whatFor({ awaited }: ClientWait): string {
+function waitTargetText({ awaited }: ClientWait): string {
   if (awaited === null) return 'for its next attempt';
-  const { place, what, command } = awaited;
-  if (what === 'reply') return `for the reply of ${place} to ${command}`;
-  return what === 'connection' ? `for a connection to ${place}` : `for a message from ${place}`;
+  const { endpoint, what, command } = awaited;
+  if (what === 'reply') return `for the reply of ${endpoint} to ${command}`;
+  return what === 'connection' ? `for a connection to ${endpoint}` : `for a message from ${endpoint}`;
 }
 
-/** Waits in a row that are told as one. */
-function runsOf(waits: readonly ClientWait[]): ClientWait[][] {
+/** Groups consecutive waits that have the same target and the same end cause. */
+function groupSimilarWaits(waits: readonly ClientWait[]): ClientWait[][] {
   const runs: ClientWait[][] = [];
   for (const wait of waits) {
     const last = runs.at(-1);
-    const isSame = last !== undefined && whatFor(last[0]!) === whatFor(wait) && last[0]!.waker === wait.waker;
+    const isSame =
+      last !== undefined &&
+      waitTargetText(last[0]!) === waitTargetText(wait) &&
+      last[0]!.endCause === wait.endCause;
     if (isSame) last.push(wait);
     else runs.push([wait]);
   }
   return runs;
 }
 
-/** What ends a wait, in the words for whoever did. */
-const ENDS: Readonly<Record<Exclude<Waker, 'timer'>, string>> = {
+/** Describes how a wait ended, worded to follow the name of the server. */
+const END_CAUSE_TEXTS: Readonly<Record<Exclude<Waker, 'timer'>, string>> = {
   answer: 'answers',
   closed: 'closes the connection',
   reset: 'knows nothing of the connection any more, and says so',
@@ -107,32 +120,35 @@ const ENDS: Readonly<Record<Exclude<Waker, 'timer'>, string>> = {
 };
 
 function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[]): Step[] {
-  const { waker, isEndless, awaited } = first;
+  const { endCause, hasNoTimeout, awaited } = first;
   const times = others.length === 0 ? '' : `, ${count(others.length + 1, 'time')} in a row`;
   const last = others.at(-1) ?? first;
-  const begin = step(first.from, client, `waits ${whatFor(first)}${times}`, {
-    because: isEndless && awaited !== null ? 'it has no time-out' : '',
-    numbers: { waitMs: Math.min(longest([first, ...others]), Number.MAX_SAFE_INTEGER) },
+  const begin = step(first.from, client, `waits ${waitTargetText(first)}${times}`, {
+    because: hasNoTimeout && awaited !== null ? 'it has no time-out' : '',
+    numbers: { waitMs: Math.min(longestWaitMs([first, ...others]), Number.MAX_SAFE_INTEGER) },
   });
-  if (waker === null || last.until === null) return [begin];
-  if (waker !== 'timer') {
+  if (endCause === null || last.until === null) return [begin];
+  if (endCause !== 'timer') {
     const error = last.error === '' ? '' : `: ${last.error}`;
-    // Somebody else's answer: mostly that of a Sentinel.
-    const isOther = waker === 'answer' && awaited !== null && last.by !== awaited.place;
-    const what = isOther ? `answers, and the client leaves ${awaited.place}` : `${ENDS[waker]}${error}`;
+    // The reply came from another node than the awaited one, usually a Sentinel.
+    const isOther = endCause === 'answer' && awaited !== null && last.by !== awaited.endpoint;
+    const what = isOther
+      ? `answers, and the client leaves ${awaited.endpoint}`
+      : `${END_CAUSE_TEXTS[endCause]}${error}`;
     return [begin, step(last.until, last.by, what)];
   }
   const what = awaited === null ? 'tries again' : `gives up, after ${span(lengthOf(last))}`;
   return [begin, step(last.until, client, what)];
 }
 
-/** A change helps that leaves less than half of the gap: found by playing it. */
-function changesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
+/** Simulates each candidate fix and returns the first that shortens the gap to less than half. */
+function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
   const plan = run!.plans.find(({ name }) => name === client.name)!;
-  for (const mend of mendsOf(plan)) {
-    const gaps = gapsOf(run!.seenBy(mend.client));
-    const left = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
-    if (left < (to - from) / 2) return [`${mend.text}: then the gap is ${left === 0 ? 'gone' : span(left)}`];
+  for (const fix of mendsOf(plan)) {
+    const gaps = gapsOf(run!.seenBy(fix.client));
+    const remainingMs = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
+    if (remainingMs < (to - from) / 2)
+      return [`${fix.text}: then the gap is ${remainingMs === 0 ? 'gone' : span(remainingMs)}`];
   }
   return [];
 }

@@ -1,6 +1,6 @@
 /**
- * What can be set in a client library so that it leaves a master that is silent, by the names that its users know: the least first.
- * Which of them helps, only a run can tell.
+ * Client library options that make a client leave an unresponsive master, under the library's own option
+ * names and with the smallest change first. Only a simulation can tell which of them help.
  */
 import type { TaskCommand } from '../../../models/client/tasks.ts';
 import type { ClientPlan, LibraryPlan } from '../scenario/scenario.ts';
@@ -38,23 +38,29 @@ export const MENDS: Readonly<Record<string, readonly Options[]>> = {
   'go-redis': [{ DialTimeout: '1s' }, { DialTimeout: '1s', ReadTimeout: '1s' }],
 };
 
-/** Where it is not the first: the place of what docs/clients.md advises. */
-const ADVISED: Readonly<Record<string, number>> = { ioredis: 3, lettuce: 1 };
+/**
+ * The index in {@link OPTION_FIXES} of the fix that docs/clients.md recommends, for libraries where it is not
+ * 0.
+ */
+const RECOMMENDED_INDEX: Readonly<Record<string, number>> = { ioredis: 3, lettuce: 1 };
 
-/** One answer for everybody who asks what to set. */
+/** Returns the recommended options for a library, so that all commands give the same advice. */
 export function advisedFor(library: string): Options {
-  return MENDS[library]![ADVISED[library] ?? 0]!;
+  return MENDS[library]![RECOMMENDED_INDEX[library] ?? 0]!;
 }
 
-/** What is advised, then the others: it may not help here. */
-function advisedFirst(library: string): readonly Options[] {
+/** Returns the recommended options first, then the alternatives, in case the recommendation does not help. */
+function fixesRecommendedFirst(library: string): readonly Options[] {
   const all = MENDS[library];
   if (all === undefined) return [];
   const first = advisedFor(library);
   return [first, ...all.filter((options) => options !== first)];
 }
 
-/** As they come, these may stay with a master whose machine is gone until the kernel gives it up: docs/clients.md has the figures. */
+/**
+ * Libraries that, with default options, may stay connected to a master whose machine is down until the kernel
+ * times the connection out. docs/clients.md has the measurements.
+ */
 export const STAYING: readonly string[] = ['redis-py', 'lettuce', 'ioredis'];
 
 const nameOf = ({ like }: LibraryPlan) => like.split('@')[0]!;
@@ -63,10 +69,12 @@ export function isStaying(library: LibraryPlan): boolean {
   return STAYING.includes(nameOf(library));
 }
 
-/** What is tried instead where a command does not just write. */
-const FOR_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly Options[]>>>> = {
+/**
+ * Fixes that replace {@link OPTION_FIXES} for clients that read, block or subscribe, by library and command.
+ */
+const FIXES_BY_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly Options[]>>>> = {
   ioredis: { GET: [{ connectTimeout: 1000 }] },
-  // Less than a worker or a subscriber has to wait at quiet times would only disturb it.
+  // A timeout shorter than the normal idle wait of a worker or subscriber would only cause needless errors.
   'redis-py': {
     BLPOP: [{ sentinel: { socket_timeout: 10 } }],
     SUBSCRIBE: [{ sentinel: { socket_timeout: 10 } }],
@@ -74,21 +82,26 @@ const FOR_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly 
   jedis: { BLPOP: [{ clientConfig: { blockingSocketTimeoutMillis: 10_000 } }] },
 };
 
-/** The same client with each change that may end its waits. */
+/**
+ * Returns a copy of the client for each change that may shorten its waits, with a description of the change.
+ */
 export function mendsOf(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
   const { library, readsUs, task } = client;
-  if (library === undefined) return mendsOfPlain(client);
+  if (library === undefined) return builtInClientFixes(client);
   const name = nameOf(library);
   const command = readsUs === null ? (task?.command ?? 'SET') : 'GET';
-  const mends = FOR_COMMAND[name]?.[command] ?? advisedFirst(name);
-  return mends.map((options) => ({
+  const fixes = FIXES_BY_COMMAND[name]?.[command] ?? fixesRecommendedFirst(name);
+  return fixes.map((options) => ({
     text: writtenOptions(name, options).join(', '),
     client: { ...client, library: { ...library, options: merged(library.options, options) } },
   }));
 }
 
-/** It waits for a reply a second longer than BLPOP may block, and for ever where that may block for ever. */
-function mendsOfPlain(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
+/**
+ * Returns the fixes for the built-in client. Its reply timeout starts after BLPOP's own timeout, so a BLPOP
+ * that blocks forever also needs a timeout.
+ */
+function builtInClientFixes(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
   const { task, timeoutUs } = client;
   if (task?.command === 'BLPOP' && task.timeoutMs === 0) {
     const text = 'BLPOP with a time-out of 5 s, and one for its reply';
@@ -101,9 +114,9 @@ function mendsOfPlain(client: ClientPlan): { readonly text: string; readonly cli
 const isGroup = (value: unknown): value is Options =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Options with others over them, group by group. */
-export function merged(options: Options, others: Options): Options {
-  const entries = Object.entries(others).map(([name, value]) => {
+/** Deep-merges two sets of options. Values in `overrides` win. */
+export function merged(options: Options, overrides: Options): Options {
+  const entries = Object.entries(overrides).map(([name, value]) => {
     const before = options[name];
     return [name, isGroup(before) && isGroup(value) ? merged(before, value) : value];
   });

@@ -1,4 +1,4 @@
-/** How people write the options of their client library down. */
+/** Formats client library options as source code in the library's language. */
 import type { LibraryPlan } from '../scenario/scenario.ts';
 
 type Options = LibraryPlan['options'];
@@ -17,12 +17,12 @@ export function properties(options: Options): string[] {
 
 // --- Python -----------------------------------------------------------------------------------------------------
 
-const PYTHON_WORDS: Readonly<Record<string, string>> = { true: 'True', false: 'False', null: 'None' };
+const PYTHON_LITERALS: Readonly<Record<string, string>> = { true: 'True', false: 'False', null: 'None' };
 
 export function keywords(options: unknown): string[] {
   return Object.entries((options ?? {}) as Options).map(([name, value]) => {
     const text = JSON.stringify(value);
-    return `${name}=${PYTHON_WORDS[text] ?? text}`;
+    return `${name}=${PYTHON_LITERALS[text] ?? text}`;
   });
 }
 
@@ -55,7 +55,7 @@ function javaValue(value: unknown): string {
   return amount === undefined ? String(value) : `Duration.of${JAVA_UNITS[unit!]}(${amount})`;
 }
 
-/** What builders are told; their nesting is left out. */
+/** Formats options as Java builder calls. Nested options are flattened. */
 export function builderCalls(options: unknown): string[] {
   return Object.entries((options ?? {}) as Options).flatMap(([name, value]) =>
     typeof value === 'object' ? builderCalls(value) : [`${name}(${javaValue(value)})`],
@@ -70,8 +70,8 @@ export function setterCalls(options: Options): string[] {
 
 // --- Libraries --------------------------------------------------------------------------------------------------
 
-/** Libraries that do not take their options as an object of JavaScript. */
-const WRITTEN: Readonly<Record<string, (options: Options) => string[]>> = {
+/** Formatters for the libraries whose options are not a JavaScript object. */
+const FORMATTERS: Readonly<Record<string, (options: Options) => string[]>> = {
   'go-redis': fields,
   lettuce: ({ connect, ...others }) => [
     ...(connect === undefined ? [] : [`${connect}.connect`]),
@@ -83,7 +83,7 @@ const WRITTEN: Readonly<Record<string, (options: Options) => string[]>> = {
     Object.entries((clientConfig ?? {}) as Options).map(([name, value]) => `${name}(${literal(value)})`),
 };
 
-/** Each option by itself. */
+/** Formats each option as a separate piece of source code. */
 export function writtenOptions(library: string, options: Options): string[] {
-  return (WRITTEN[library] ?? properties)(options);
+  return (FORMATTERS[library] ?? properties)(options);
 }

@@ -1,64 +1,77 @@
-/** What a client saw: acknowledged and refused writes, what came to it, and the spans without any. */
+/** Computes a client's entry in the run result: acknowledged and refused writes, received items, and gaps. */
 import type { Refusals } from '../../../models/client/refusals.ts';
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { wantedBy } from '../../../models/client/tasks.ts';
 import { toMs } from '../../util/time.ts';
 import type { LostWrites, RunClient, RunConnections, RunReceived } from './runDocument.ts';
 
-/** A span without an acknowledged write counts as a gap when it is longer. */
-const GAP_US = 300_000;
+/** A period without an acknowledged write counts as a gap if it is longer than this. */
+const MIN_GAP_US = 300_000;
 
-interface Times {
+interface ClientTimes {
   readonly zeroUs: number;
   readonly startUs: number;
   readonly endUs: number;
 }
 
-/** Gaps between acknowledgements; one that is open at the end is closed by the run's end. */
+/**
+ * Returns the gaps between acknowledgements, in ms after time zero. A gap that is still open is closed at the
+ * end of the run.
+ */
 export function gapsOf(
   ackedAtUs: readonly number[],
   zeroUs: number,
   startUs: number,
   endUs: number,
-  longerThanUs = GAP_US,
+  longerThanUs = MIN_GAP_US,
 ): [number, number][] {
   const gaps: [number, number][] = [];
   let lastUs = ackedAtUs[0] ?? startUs;
-  const note = (untilUs: number) => {
+  const advanceTo = (untilUs: number) => {
     if (untilUs - lastUs > longerThanUs) gaps.push([toMs(lastUs - zeroUs), toMs(untilUs - zeroUs)]);
     lastUs = untilUs;
   };
-  for (const ackedUs of ackedAtUs) note(ackedUs);
-  note(endUs);
+  for (const ackedUs of ackedAtUs) advanceTo(ackedUs);
+  advanceTo(endUs);
   return gaps;
 }
 
-const SENDS = { RPUSH: 'job', PUBLISH: 'message' } as const;
+const ITEM_KIND_BY_COMMAND = { RPUSH: 'job', PUBLISH: 'message' } as const;
 
-/** What comes from others has their pace: only a span of several times the usual one is a gap. */
-function usualGapUs(atUs: readonly number[]): number {
+/**
+ * Returns the gap threshold for received items. They arrive at the sender's pace, so only four times the
+ * median interval counts as a gap.
+ */
+function receiveGapThresholdUs(atUs: readonly number[]): number {
   const spans = atUs.slice(1).map((each, index) => each - atUs[index]!);
   const median = spans.sort((a, b) => a - b)[spans.length >> 1] ?? 0;
-  return Math.max(GAP_US, 4 * median);
+  return Math.max(MIN_GAP_US, 4 * median);
 }
 
-/** Who was there at time zero and had got nothing yet has waited since then, at least. */
-function waitsOf(atUs: readonly number[], { zeroUs, startUs, endUs }: Times): [number, number][] {
+/**
+ * Returns the gaps between received items. A client that was running at time zero and had received nothing
+ * yet has been waiting since then.
+ */
+function receiveGapsOf(atUs: readonly number[], { zeroUs, startUs, endUs }: ClientTimes): [number, number][] {
   const isLate = startUs <= zeroUs && (atUs[0] ?? zeroUs) > zeroUs;
-  return gapsOf(isLate ? [zeroUs, ...atUs] : atUs, zeroUs, startUs, endUs, usualGapUs(atUs));
+  return gapsOf(isLate ? [zeroUs, ...atUs] : atUs, zeroUs, startUs, endUs, receiveGapThresholdUs(atUs));
 }
 
-/** `records`: one for each of its connections; `all`: those of every client. */
+/**
+ * Builds a client's entry in the run result.
+ * @param records One record for each of the client's connections.
+ * @param all The records of all clients.
+ */
 export function measureClient(
   records: readonly WriteRecord[],
   lost: LostWrites | null,
-  times: Times,
+  times: ClientTimes,
   all: readonly WriteRecord[],
 ): RunClient {
   const [first] = records;
   const { name, task, writeUs } = first!;
   const refused = refusalsOf(records);
-  const ackedAtUs = merged(records.map((record) => record.ackedAtUs));
+  const ackedAtUs = mergeTimes(records.map((record) => record.ackedAtUs));
   const writes = writeUs !== null && wantedBy(task) === null;
   const { zeroUs, startUs, endUs } = times;
   return {
@@ -70,13 +83,15 @@ export function measureClient(
     ),
     gaps: writes ? gapsOf(ackedAtUs, zeroUs, startUs, endUs) : [],
     lost,
-    ...(task.command === 'RPUSH' || task.command === 'PUBLISH' ? { sends: SENDS[task.command] } : {}),
+    ...(task.command === 'RPUSH' || task.command === 'PUBLISH'
+      ? { sends: ITEM_KIND_BY_COMMAND[task.command] }
+      : {}),
     ...(first!.received === null ? {} : { received: receivedOf(records, times, all) }),
     ...(records.length === 1 ? {} : { connections: connectionsOf(records, times) }),
   };
 }
 
-function merged(times: readonly (readonly number[])[]): readonly number[] {
+function mergeTimes(times: readonly (readonly number[])[]): readonly number[] {
   return times.length === 1 ? times[0]! : times.flat().sort((a, b) => a - b);
 }
 
@@ -95,37 +110,50 @@ function refusalsOf(records: readonly WriteRecord[]): readonly Refusals[] {
   return [...byKind.values()].sort((a, b) => a.firstUs - b.firstUs);
 }
 
-function receivedOf(records: readonly WriteRecord[], times: Times, all: readonly WriteRecord[]): RunReceived {
-  const atUs = merged(records.map(({ received }) => received!.atUs));
+function receivedOf(
+  records: readonly WriteRecord[],
+  times: ClientTimes,
+  all: readonly WriteRecord[],
+): RunReceived {
+  const atUs = mergeTimes(records.map(({ received }) => received!.atUs));
   return {
     wanted: records[0]!.received!.wanted,
     count: atUs.length,
-    gaps: waitsOf(atUs, times),
-    missed: records.reduce((sum, record) => sum + missedBy(record, times.endUs, all), 0),
-    again: records.reduce((sum, record) => sum + doubledFor(record, all), 0),
+    gaps: receiveGapsOf(atUs, times),
+    missed: records.reduce((sum, record) => sum + countMissedMessages(record, times.endUs, all), 0),
+    again: records.reduce((sum, record) => sum + countDuplicateJobs(record, all), 0),
   };
 }
 
-/** What was sent so shortly before the end may still be on its way. */
-const UNDER_WAY_US = 100_000;
+/** A message sent this close to the end of the run may still be in flight. */
+const IN_FLIGHT_US = 100_000;
 
-/** Messages of others on its channel that never came. */
-function missedBy({ task, received }: WriteRecord, endUs: number, all: readonly WriteRecord[]): number {
+/**
+ * Counts the messages that were published on a subscriber's channel after its first message and never
+ * arrived.
+ */
+function countMissedMessages(
+  { task, received }: WriteRecord,
+  endUs: number,
+  all: readonly WriteRecord[],
+): number {
   const [firstUs] = received!.atUs;
   if (task.command !== 'SUBSCRIBE' || firstUs === undefined) return 0;
-  const came = new Set(received!.texts);
+  const receivedKeys = new Set(received!.texts);
   return all
     .filter((other) => other.task.command === 'PUBLISH' && other.task.name === task.name)
     .flatMap(({ name, ackedSequences, ackedAtUs }) =>
       ackedSequences.filter((sequence, index) => {
         const sentUs = ackedAtUs[index]!;
-        return sentUs > firstUs && sentUs < endUs - UNDER_WAY_US && !came.has(writeKey(name, sequence));
+        return (
+          sentUs > firstUs && sentUs < endUs - IN_FLIGHT_US && !receivedKeys.has(writeKey(name, sequence))
+        );
       }),
     ).length;
 }
 
-/** Jobs that somebody had got before. */
-function doubledFor({ task, received }: WriteRecord, all: readonly WriteRecord[]): number {
+/** Counts the jobs that this worker received although a worker had received them before. */
+function countDuplicateJobs({ task, received }: WriteRecord, all: readonly WriteRecord[]): number {
   if (task.command !== 'BLPOP') return 0;
   const firstUs = new Map<string, number>();
   for (const other of all) {
@@ -137,10 +165,10 @@ function doubledFor({ task, received }: WriteRecord, all: readonly WriteRecord[]
   return received!.texts.filter((text, index) => received!.atUs[index]! > firstUs.get(text)!).length;
 }
 
-function connectionsOf(records: readonly WriteRecord[], times: Times): RunConnections {
+function connectionsOf(records: readonly WriteRecord[], times: ClientTimes): RunConnections {
   const { zeroUs, startUs, endUs } = times;
   const gaps = records.map(({ ackedAtUs, received }) =>
-    received === null ? gapsOf(ackedAtUs, zeroUs, startUs, endUs) : waitsOf(received.atUs, times),
+    received === null ? gapsOf(ackedAtUs, zeroUs, startUs, endUs) : receiveGapsOf(received.atUs, times),
   );
   const endMs = toMs(endUs - zeroUs);
   const ended = gaps.flat().filter(([, until]) => until < endMs);

@@ -1,51 +1,51 @@
-/** The failovers of a run, read from its events alone: one for every +try-failover. */
+/** Reconstructs the failovers of a run from its events alone, one for each `+try-failover`. */
 
 import { lookUp } from '../../../models/lookUp.ts';
 import { parseInstance, parseSwitch } from './payload.ts';
 import type { RunEvent, RunFailover } from './runDocument.ts';
 import { type DownSpan, downSpans, isHeldAt } from './states.ts';
 
-type Draft = { -readonly [Field in keyof RunFailover]: RunFailover[Field] };
+type FailoverDraft = { -readonly [Field in keyof RunFailover]: RunFailover[Field] };
 
-interface Progress {
-  readonly drafts: Draft[];
-  /** `sentinel master` → the attempt that is under way there. */
-  readonly open: Map<string, Draft>;
+interface ParserState {
+  readonly drafts: FailoverDraft[];
+  /** `<sentinel> <master>` → the attempt in progress on that Sentinel. */
+  readonly open: Map<string, FailoverDraft>;
   readonly downs: readonly DownSpan[];
-  /** Sentinel → the epoch it last began or saw. */
+  /** Sentinel → its current epoch, from its last `+new-epoch`. */
   readonly epoch: Map<string, number>;
 }
 
-/** Every attempt in the order of its start. `sentinels` names all Sentinels of the run. */
+/** Returns every failover attempt in order of its start. `sentinels` lists all Sentinels of the run. */
 export function failoversOf(events: readonly RunEvent[], sentinels: readonly string[]): RunFailover[] {
-  const progress: Progress = { drafts: [], open: new Map(), downs: downSpans(events), epoch: new Map() };
-  for (const event of events) advance(progress, event);
-  for (const draft of progress.drafts) draft.everySentinelAt = everySentinelAt(draft, events, sentinels);
-  return progress.drafts;
+  const state: ParserState = { drafts: [], open: new Map(), downs: downSpans(events), epoch: new Map() };
+  for (const event of events) advance(state, event);
+  for (const draft of state.drafts) draft.everySentinelAt = everySentinelAt(draft, events, sentinels);
+  return state.drafts;
 }
 
-function advance(progress: Progress, event: RunEvent): void {
+function advance(state: ParserState, event: RunEvent): void {
   switch (event.event) {
     case '+new-epoch':
-      progress.epoch.set(event.node, Number(event.message));
+      state.epoch.set(event.node, Number(event.message));
       return;
     case 'ready':
     case 'exited':
     case 'simulated-crash':
-      forgetSentinel(progress, event.node);
+      forgetSentinel(state, event.node);
       return;
     case '+switch-master':
-      endBySwitch(progress, event);
+      endBySwitch(state, event);
       return;
     case '+reset-master':
     case '-monitor':
-      progress.open.delete(keyOf(event));
+      state.open.delete(keyOf(event));
       return;
     case '+try-failover':
-      begin(progress, event);
+      beginAttempt(state, event);
       return;
     default:
-      advanceAttempt(progress, event);
+      advanceAttempt(state, event);
   }
 }
 
@@ -53,14 +53,14 @@ function keyOf(event: RunEvent): string {
   return `${event.node} ${parseInstance(event.message).master}`;
 }
 
-function forgetSentinel({ open }: Progress, sentinel: string): void {
+function forgetSentinel({ open }: ParserState, sentinel: string): void {
   for (const key of [...open.keys()]) if (key.startsWith(`${sentinel} `)) open.delete(key);
 }
 
-function begin(progress: Progress, event: RunEvent): void {
+function beginAttempt(state: ParserState, event: RunEvent): void {
   const { master, host } = parseInstance(event.message);
   const since = (down: '+sdown' | '+odown') =>
-    progress.downs.find(
+    state.downs.find(
       (span) =>
         span.began.event === down &&
         span.sentinel === event.node &&
@@ -69,9 +69,9 @@ function begin(progress: Progress, event: RunEvent): void {
         isHeldAt(span, event.t),
     )?.from ?? null;
   const odownAt = since('+odown');
-  const draft: Draft = {
+  const draft: FailoverDraft = {
     master,
-    epoch: progress.epoch.get(event.node) ?? 0,
+    epoch: state.epoch.get(event.node) ?? 0,
     leader: event.node,
     from: host,
     to: null,
@@ -86,26 +86,26 @@ function begin(progress: Progress, event: RunEvent): void {
     everySentinelAt: null,
     abortedAt: null,
   };
-  progress.drafts.push(draft);
-  progress.open.set(keyOf(event), draft);
+  state.drafts.push(draft);
+  state.open.set(keyOf(event), draft);
 }
 
-const ABORTS: Readonly<Record<string, RunFailover['outcome']>> = {
+const OUTCOME_BY_ABORT_EVENT: Readonly<Record<string, RunFailover['outcome']>> = {
   '-failover-abort-not-elected': 'not-elected',
   '-failover-abort-no-good-slave': 'no-good-replica',
   '-failover-abort-slave-timeout': 'replica-timeout',
 };
 
-function advanceAttempt(progress: Progress, event: RunEvent): void {
-  const abort = lookUp(ABORTS, event.event);
-  if (abort === undefined && !STEPS.has(event.event)) return;
+function advanceAttempt(state: ParserState, event: RunEvent): void {
+  const abort = lookUp(OUTCOME_BY_ABORT_EVENT, event.event);
+  if (abort === undefined && !PROGRESS_EVENTS.has(event.event)) return;
   const key = keyOf(event);
-  const draft = progress.open.get(key);
+  const draft = state.open.get(key);
   if (draft === undefined) return;
   if (abort !== undefined) {
     draft.outcome = abort;
     draft.abortedAt = event.t;
-    progress.open.delete(key);
+    state.open.delete(key);
   } else if (event.event === '+elected-leader') {
     draft.electedAt = event.t;
   } else if (event.event === '+selected-slave') {
@@ -116,15 +116,22 @@ function advanceAttempt(progress: Progress, event: RunEvent): void {
   }
 }
 
-const STEPS: ReadonlySet<string> = new Set(['+elected-leader', '+selected-slave', '+promoted-slave']);
+const PROGRESS_EVENTS: ReadonlySet<string> = new Set([
+  '+elected-leader',
+  '+selected-slave',
+  '+promoted-slave',
+]);
 
-/** The leader's own switch completes its attempt; one that it takes over from another Sentinel supersedes it. */
-function endBySwitch(progress: Progress, event: RunEvent): void {
+/**
+ * Ends an attempt at its leader's `+switch-master`. A switch to its own promoted replica completes the
+ * attempt; any other switch supersedes it.
+ */
+function endBySwitch(state: ParserState, event: RunEvent): void {
   const { master, to } = parseSwitch(event.message);
   const key = `${event.node} ${master}`;
-  const draft = progress.open.get(key);
+  const draft = state.open.get(key);
   if (draft === undefined) return;
-  progress.open.delete(key);
+  state.open.delete(key);
   if (draft.promotedAt !== null && draft.to === to) {
     draft.outcome = 'completed';
     draft.switchAt = event.t;
@@ -135,8 +142,8 @@ function endBySwitch(progress: Progress, event: RunEvent): void {
 }
 
 /**
- * When the last running Sentinel named the new master; null when one never did.
- * A Sentinel that the others saw down when the leader switched does not count as running.
+ * Returns when the last running Sentinel switched to the new master, or null if one never did. A Sentinel
+ * that the others marked as down when the leader switched does not count as running.
  */
 function everySentinelAt(
   draft: RunFailover,

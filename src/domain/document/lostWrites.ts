@@ -1,21 +1,24 @@
-/** Follows each acknowledged write to the end of the run (R-ACKW-2), and says why a lost one was lost. */
+/**
+ * Finds the acknowledged writes that are missing at the end of a run (R-ACKW-2) and classifies the reason for
+ * each.
+ */
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { toMs } from '../../util/time.ts';
 import { parseInstance } from './payload.ts';
 import type { LostWrites, RunAction, RunEvent } from './runDocument.ts';
 import type { LossReason } from './words.ts';
 
-/** What the reasons are judged by. */
+/** The facts about a run that are needed to classify lost writes. */
 export interface History {
   readonly events: readonly RunEvent[];
   readonly actions: readonly RunAction[];
   readonly zeroUs: number;
-  /** The name of the node at an `address:port` that a client has noted. */
-  nodeNoted(place: string, client: string): string | undefined;
-  /** Whether a server removed it to stay below its `maxmemory`. */
+  /** Returns the name of the node at an `address:port` that the client recorded. */
+  nodeNoted(endpoint: string, client: string): string | undefined;
+  /** True if a server evicted the key to stay below its `maxmemory`. */
   isEvicted(key: string): boolean;
   readonly servers: readonly string[];
-  /** The master at the end, whose data the writes are looked for in. */
+  /** The master at the end of the run, whose data decides which writes are lost. */
   readonly master: string;
 }
 
@@ -26,39 +29,42 @@ export interface LostWrite {
   readonly reason: LossReason;
 }
 
-/** The acknowledged writes of a client that the master does not have, each; `isKept` says which keys it has. */
+/**
+ * Returns a client's acknowledged writes that the final master lacks. `isKept` tells whether a key survived.
+ */
 export function eachLostWrite(
   client: WriteRecord,
   isKept: (key: string) => boolean,
-  history: History,
+  context: History,
 ): LostWrite[] {
   const lost: LostWrite[] = [];
   const { name, ackedSequences, ackedAtUs, ackedBy } = client;
   for (let i = 0; i < ackedSequences.length; i++) {
     const key = writeKey(name, ackedSequences[i]!);
     if (isKept(key)) continue;
-    const t = toMs(ackedAtUs[i]! - history.zeroUs);
-    const by = history.nodeNoted(ackedBy[i]!, name) ?? '';
-    lost.push({ t, by, reason: history.isEvicted(key) ? 'evicted' : lossReason(t, by, history) });
+    const t = toMs(ackedAtUs[i]! - context.zeroUs);
+    const by = context.nodeNoted(ackedBy[i]!, name) ?? '';
+    lost.push({ t, by, reason: context.isEvicted(key) ? 'evicted' : lossReason(t, by, context) });
   }
   return lost;
 }
 
-/** Counted by reason. */
+/** Summarizes lost writes: their count, the first and last time, and the count per reason. */
 export function countedByReason(lost: readonly LostWrite[]): LostWrites {
   const reasons: Record<string, number> = {};
   for (const { reason } of lost) reasons[reason] = (reasons[reason] ?? 0) + 1;
   return { count: lost.length, first: lost[0]?.t ?? null, last: lost.at(-1)?.t ?? null, reasons };
 }
 
-function lossReason(t: number, by: string, history: History): LossReason {
-  const { events, master } = history;
-  if (by === master && hasStartedAlone(by, t, events)) return 'restarted-with-older-data';
-  if (isCutOff(by, t, history)) return 'isolated-master';
+function lossReason(t: number, by: string, context: History): LossReason {
+  const { events, master } = context;
+  if (by === master && hasRestartedWithoutSync(by, t, events)) return 'restarted-with-older-data';
+  if (isPartitioned(by, t, context)) return 'isolated-master';
   const successor = lastPromoted(t, events);
   if (successor !== null && successor !== by) return 'old-master-still-writable';
   const next = events.find(
-    (event) => event.t >= t && ((event.event === 'ready' && event.node === by) || promotedBy(event) !== null),
+    (event) =>
+      event.t >= t && ((event.event === 'ready' && event.node === by) || promotedNodeOf(event) !== null),
   );
   if (next === undefined) return isDemoted(by, t, events) ? 'demoted' : 'unexplained';
   return next.event === 'ready' ? 'restarted-with-older-data' : 'not-replicated';
@@ -71,54 +77,59 @@ function isDemoted(by: string, t: number, events: readonly RunEvent[]): boolean 
   );
 }
 
-const SYNCED = new Set(['full-resync-done', 'partial-resync']);
+const SYNC_EVENTS = new Set(['full-resync-done', 'partial-resync']);
 
-/** Started again after `t`, and with nobody's data but its own ever since. */
-function hasStartedAlone(node: string, t: number, events: readonly RunEvent[]): boolean {
+/** True if the node restarted after `t` and has not synchronized from a master since. */
+function hasRestartedWithoutSync(node: string, t: number, events: readonly RunEvent[]): boolean {
   const later = events.filter((event) => event.node === node && event.t >= t);
-  return later.some(({ event }) => event === 'ready') && !later.some(({ event }) => SYNCED.has(event));
+  return later.some(({ event }) => event === 'ready') && !later.some(({ event }) => SYNC_EVENTS.has(event));
 }
 
-/** Whom this makes a master, be it a master already. */
-function promotedBy({ node, event, message }: RunEvent): string | null {
+/** Returns the node that this event promotes, even if it is a master already. Null for other events. */
+function promotedNodeOf({ node, event, message }: RunEvent): string | null {
   if (event === '+promoted-slave') return parseInstance(message).host;
   return event === 'role-changed' && message === 'master' ? node : null;
 }
 
-/** The last of those that had been made masters until then and had stayed it. */
+/** Returns the most recently promoted node that is still a master at `t`, or null. */
 function lastPromoted(t: number, events: readonly RunEvent[]): string | null {
   const promoted = new Set<string>();
   for (const event of events) {
-    // A process that waits for its disk stamps what it says ahead of others.
+    // Events are not strictly in time order: a process that is blocked on its disk stamps its events ahead of
+    // others.
     if (event.t > t) continue;
     if (event.event === 'role-changed') promoted.delete(event.node);
-    const made = promotedBy(event);
-    if (made === null) continue;
-    promoted.delete(made);
-    promoted.add(made);
+    const promotedNode = promotedNodeOf(event);
+    if (promotedNode === null) continue;
+    promoted.delete(promotedNode);
+    promoted.add(promotedNode);
   }
   return [...promoted].at(-1) ?? null;
 }
 
-/** From the server whose data survived; who has its own survive later was cut off from everybody. */
-function isCutOff(node: string, t: number, { actions, servers, master }: History): boolean {
-  const heirs = servers.filter((name) => name !== node && (master === node || name === master));
-  if (heirs.length === 0) return false;
-  const cut = new Set<string>();
+/**
+ * True if at `t` the node was partitioned from the final master. If the node is the final master itself, it
+ * must have been partitioned from all other servers.
+ */
+function isPartitioned(node: string, t: number, { actions, servers, master }: History): boolean {
+  const survivors = servers.filter((name) => name !== node && (master === node || name === master));
+  if (survivors.length === 0) return false;
+  const partitionedFrom = new Set<string>();
   const isolation = new Map<string, number>();
-  for (const [index, { t: at, do: verb, args }] of actions.entries()) {
+  for (const [index, { t: at, do: actionName, args }] of actions.entries()) {
     if (at > t) break;
-    if (verb === 'isolate') for (const name of args) isolation.set(String(name), index);
-    else if (verb === 'rejoin') for (const name of args) isolation.delete(String(name));
-    else if (verb === 'cut' || verb === 'cut-one-way') for (const name of across(args, node)) cut.add(name);
-    else if (verb === 'heal' && args.length === 0) cut.clear();
-    else if (verb === 'heal') for (const name of across(args, node)) cut.delete(name);
+    if (actionName === 'isolate') for (const name of args) isolation.set(String(name), index);
+    else if (actionName === 'rejoin') for (const name of args) isolation.delete(String(name));
+    else if (actionName === 'cut' || actionName === 'cut-one-way')
+      for (const name of oppositeSide(args, node)) partitionedFrom.add(name);
+    else if (actionName === 'heal' && args.length === 0) partitionedFrom.clear();
+    else if (actionName === 'heal') for (const name of oppositeSide(args, node)) partitionedFrom.delete(name);
   }
-  return heirs.every((name) => cut.has(name) || isolation.get(name) !== isolation.get(node));
+  return survivors.every((name) => partitionedFrom.has(name) || isolation.get(name) !== isolation.get(node));
 }
 
-/** Of two groups, the one that this node is not in; nobody if it is in neither. */
-function across([left, right]: RunAction['args'], node: string): readonly string[] {
+/** Returns the opposite side of a partition from this node. Empty if the node is on neither side. */
+function oppositeSide([left, right]: RunAction['args'], node: string): readonly string[] {
   if (!Array.isArray(left) || !Array.isArray(right)) return [];
   if (left.includes(node)) return right;
   return right.includes(node) ? left : [];

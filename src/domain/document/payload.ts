@@ -1,22 +1,28 @@
-/** The payloads of events (S-EVENT-2). Messages recur, within a run and from run to run: each text is read once. */
+/**
+ * Parsers for the payloads of Sentinel events (S-EVENT-2). Results are cached, because messages recur within
+ * and across runs.
+ */
 
-/** `<type> <name> <host> <port>[ @ <master-name> <master-host> <master-port>]`, and what follows. */
+/**
+ * The payload `<type> <name> <host> <port>[ @ <master-name> <master-host> <master-port>]`, plus any further
+ * words.
+ */
 export interface InstancePayload {
-  /** Empty when the message is no such payload. */
+  /** Empty if the message is not an instance payload. */
   readonly type: 'master' | 'slave' | 'sentinel' | '';
-  /** Of a master its name, of a replica its address, of a Sentinel its id. */
+  /** The name of a master, the address of a replica or the id of a Sentinel. */
   readonly name: string;
   /** The node that the payload is about. */
   readonly host: string;
   readonly port: string;
-  /** Its master, or itself; empty when the message does not tell. */
+  /** The name of the instance's master, or its own name for a master. Empty if the message omits it. */
   readonly master: string;
   readonly masterHost: string;
   readonly masterPort: string;
   readonly rest: readonly string[];
 }
 
-const NOBODY: InstancePayload = {
+const EMPTY_INSTANCE: InstancePayload = {
   type: '',
   name: '',
   host: '',
@@ -27,16 +33,19 @@ const NOBODY: InstancePayload = {
   rest: [],
 };
 
-export const parseInstance = once((message): InstancePayload => {
+export const parseInstance = cachedParser((message): InstancePayload => {
   const [type, name = '', host = '', port, ...more] = message.split(' ');
-  if ((type !== 'master' && type !== 'slave' && type !== 'sentinel') || !isPort(port)) return NOBODY;
-  const about: InstancePayload = { ...NOBODY, type, name, host, port, rest: more };
-  if (type === 'master') return { ...about, master: name, masterHost: host, masterPort: port };
+  if ((type !== 'master' && type !== 'slave' && type !== 'sentinel') || !isPort(port)) return EMPTY_INSTANCE;
+  const instance: InstancePayload = { ...EMPTY_INSTANCE, type, name, host, port, rest: more };
+  if (type === 'master') return { ...instance, master: name, masterHost: host, masterPort: port };
   const [at, master = '', masterHost = '', masterPort, ...rest] = more;
-  return at === '@' && isPort(masterPort) ? { ...about, master, masterHost, masterPort, rest } : about;
+  return at === '@' && isPort(masterPort) ? { ...instance, master, masterHost, masterPort, rest } : instance;
 });
 
-/** `<master-name> <old-host> <old-port> <new-host> <new-port>`; all empty when the message is no such payload. */
+/**
+ * The payload `<master-name> <old-host> <old-port> <new-host> <new-port>`. All fields are empty if the
+ * message does not match.
+ */
 export interface SwitchPayload {
   readonly master: string;
   readonly from: string;
@@ -45,25 +54,33 @@ export interface SwitchPayload {
   readonly toPort: string;
 }
 
-export const parseSwitch = once((message): SwitchPayload => {
+export const parseSwitch = cachedParser((message): SwitchPayload => {
   const [master = '', from = '', fromPort, to = '', toPort] = message.split(' ');
   if (!isPort(fromPort) || !isPort(toPort)) return { master: '', from: '', fromPort: '', to: '', toPort: '' };
   return { master, from, fromPort, to, toPort };
 });
 
-/** `<candidate> <epoch>`. */
-export const parseVote = once((message): { readonly candidate: string; readonly epoch: number } => {
+/** Parses the payload `<candidate> <epoch>` of a vote. */
+export const parseVote = cachedParser((message): { readonly candidate: string; readonly epoch: number } => {
   const [candidate = '', epoch = 0] = message.split(' ');
   return { candidate, epoch: Number(epoch) };
 });
 
-/** The end of an `+odown`, `#quorum 2/2`: how many agree, and how many are needed; null without it. */
-export const parseQuorum = once((message): { readonly agree: number; readonly needed: number } | null => {
-  const [, agree, needed] = /#quorum (\d+)\/(\d+)/.exec(message) ?? [];
-  return needed === undefined ? null : { agree: Number(agree), needed: Number(needed) };
-});
+/**
+ * Parses the `#quorum 2/2` suffix of a `+odown`: how many Sentinels agree and how many are needed. Null if it
+ * is absent.
+ */
+export const parseQuorum = cachedParser(
+  (message): { readonly agree: number; readonly needed: number } | null => {
+    const [, agree, needed] = /#quorum (\d+)\/(\d+)/.exec(message) ?? [];
+    return needed === undefined ? null : { agree: Number(agree), needed: Number(needed) };
+  },
+);
 
-/** Of a `next-failover-delay`: when an attempt may begin, in ms after time zero; null when the message does not tell. */
+/**
+ * Parses a `next-failover-delay` message: the earliest time of the next attempt, in ms after time zero. Null
+ * if the message has no time.
+ */
 export function parseDelay(message: string): number | null {
   const t = Number(message);
   return message === '' || Number.isNaN(t) ? null : t;
@@ -73,16 +90,16 @@ function isPort(word: string | undefined): word is string {
   return word !== undefined && /^\d{1,5}$/.test(word);
 }
 
-const MOST_KNOWN = 5000;
+const MAX_CACHE_SIZE = 5000;
 
-function once<Payload>(read: (message: string) => Payload): (message: string) => Payload {
-  const known = new Map<string, Payload>();
+function cachedParser<Payload>(parse: (message: string) => Payload): (message: string) => Payload {
+  const cache = new Map<string, Payload>();
   return (message) => {
-    let payload = known.get(message);
+    let payload = cache.get(message);
     if (payload === undefined) {
-      if (known.size >= MOST_KNOWN) known.clear();
-      payload = read(message);
-      known.set(message, payload);
+      if (cache.size >= MAX_CACHE_SIZE) cache.clear();
+      payload = parse(message);
+      cache.set(message, payload);
     }
     return payload;
   };

@@ -1,15 +1,18 @@
-/** Refused writes as run documents have them, in the words of every recorder. */
+/** Normalizes the refused writes in run results, which different recorders name differently. */
 
 import * as z from 'zod';
 import { lookUp } from '../../../models/lookUp.ts';
 
-/** From and to, in milliseconds. */
+/** A start and an end time, in ms. */
 export const spanSchema = z.tuple([z.number(), z.number()]);
 
 const counts = z.record(z.string(), z.number());
 const spans = z.record(z.string(), spanSchema);
 
-/** Fields of a client; recorders that count socket errors too call `refused` and `refusedAt` by the other names. */
+/**
+ * The refusal fields of a client. Recorders that also count socket errors use `errors` and `errorSpanMs`
+ * instead of `refused` and `refusedAt`.
+ */
 export const refusalFields = {
   refused: counts.optional(),
   refusedAt: spans.optional(),
@@ -19,13 +22,16 @@ export const refusalFields = {
 
 type RefusalFields = z.infer<z.ZodObject<typeof refusalFields>>;
 
-/** Refusals of one kind; `at` is null when nothing tells when the first and the last were. */
+/**
+ * The refusals of one kind. `at` holds the times of the first and the last, or null if they were not
+ * recorded.
+ */
 export interface RefusalsOfKind {
   readonly count: number;
   readonly at: readonly [number, number] | null;
 }
 
-/** The refusals of a client by kind, as simulated runs name it (`NOREPLICAS`, `TIMEOUT`). */
+/** Returns a client's refusals by kind, under the names that simulated runs use (`NOREPLICAS`, `TIMEOUT`). */
 export function refusalsByKind(client: RefusalFields): Map<string, RefusalsOfKind> {
   const at = client.refusedAt ?? client.errorSpanMs ?? {};
   const refusals = new Map<string, RefusalsOfKind>();
@@ -34,7 +40,7 @@ export function refusalsByKind(client: RefusalFields): Map<string, RefusalsOfKin
     const known = refusals.get(kind);
     refusals.set(kind, {
       count: count + (known?.count ?? 0),
-      at: joined(lookUp(at, text) ?? null, known?.at ?? null),
+      at: joinSpans(lookUp(at, text) ?? null, known?.at ?? null),
     });
   }
   return refusals;
@@ -42,7 +48,7 @@ export function refusalsByKind(client: RefusalFields): Map<string, RefusalsOfKin
 
 type Span = readonly [number, number];
 
-function joined(a: Span | null, b: Span | null): Span | null {
+function joinSpans(a: Span | null, b: Span | null): Span | null {
   if (a === null || b === null) return a ?? b;
   return [Math.min(a[0], b[0]), Math.max(a[1], b[1])];
 }
@@ -54,7 +60,10 @@ const SOCKET_ERRORS: readonly (readonly [RegExp, string])[] = [
   [/EHOSTUNREACH|ENETUNREACH|ENOTFOUND|EAI_AGAIN/, 'UNREACHABLE'],
 ];
 
-/** `NOREPLICAS_Not`, `NOREPLICAS Not enough …` and `NOREPLICAS` are one kind; socket errors have the names of run documents. */
+/**
+ * Maps an error text to its kind: `NOREPLICAS_Not` and `NOREPLICAS Not enough …` become `NOREPLICAS`, and
+ * socket errors become `TIMEOUT`, `CLOSED` and so on.
+ */
 function refusalKind(text: string): string {
   const socket = SOCKET_ERRORS.find(([pattern]) => pattern.test(text));
   return socket === undefined ? text.split(/[_ ]/)[0]! : socket[1];

@@ -1,4 +1,4 @@
-/** A RESP2 reply as JSON: texts, numbers, null and arrays; an error is its text. */
+/** Converts a RESP2 reply to JSON: strings, numbers, null and arrays. An error becomes its message. */
 import type { Reply } from '../../../models/commands.ts';
 import { renderInfo } from '../../../models/redis/index.ts';
 import type { RespJson } from './runDocument.ts';

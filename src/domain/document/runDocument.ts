@@ -1,4 +1,4 @@
-/** The run document: everything a run says, as plain data. Times are milliseconds relative to time zero. */
+/** The run result: everything that a run reports, as plain data. Times are in ms relative to time zero. */
 import type { Wanted } from '../../../models/client/tasks.ts';
 import type { FailoverOutcome } from './words.ts';
 
@@ -10,13 +10,18 @@ export interface RunEvent {
   readonly message: string;
 }
 
-/** A RESP2 value as JSON: texts, numbers, null, arrays; maps flat; an error is its text. */
+/**
+ * A RESP2 value as JSON: strings, numbers, null and arrays. Maps are flat arrays, and an error is its
+ * message.
+ */
 export type RespJson = string | number | null | readonly RespJson[];
 
 export interface RunAction {
   readonly t: number;
   readonly do: string;
-  /** Targets with roles resolved to names; for a command: node, then its words. */
+  /**
+   * The targets, with roles resolved to node names. For a command: the node, then the command's arguments.
+   */
   readonly args: readonly (string | number | readonly string[])[];
   readonly reply?: RespJson;
 }
@@ -26,10 +31,10 @@ export interface RunFailover {
   readonly epoch: number;
   readonly leader: string;
   readonly from: string;
-  /** Null when no replica was chosen. */
+  /** The selected replica. Null if none was selected. */
   readonly to: string | null;
   readonly outcome: FailoverOutcome;
-  /** When the leader saw the master down; null when forced. */
+  /** When the leader marked the master as down (SDOWN). Null for a forced failover. */
   readonly sdownAt: number | null;
   readonly odownAt: number | null;
   readonly tryAt: number;
@@ -37,9 +42,9 @@ export interface RunFailover {
   readonly selectedAt: number | null;
   /** When the leader learned from INFO that the replica is a master. */
   readonly promotedAt: number | null;
-  /** The leader's own +switch-master. */
+  /** The time of the leader's own `+switch-master`. */
   readonly switchAt: number | null;
-  /** When the last sentinel that is running switched. */
+  /** When the last running Sentinel switched to the new master. */
   readonly everySentinelAt: number | null;
   /** When the attempt ended without success. */
   readonly abortedAt: number | null;
@@ -53,24 +58,27 @@ export interface LostWrites {
   readonly reasons: Readonly<Record<string, number>>;
 }
 
-/** What a client waited for that others write. */
+/** The items that a client received: replies to reads, jobs or messages. */
 export interface RunReceived {
   readonly wanted: Wanted;
   readonly count: number;
-  /** Spans of over 300 ms, and of four times the usual one, without one. */
+  /** Periods without an item that are longer than both 300 ms and four times the median interval. */
   readonly gaps: readonly (readonly [number, number])[];
-  /** Messages that clients of this run have published since the first that came, and that never came. */
+  /**
+   * The number of messages that the run's clients published after the first received one and that never
+   * arrived.
+   */
   readonly missed: number;
-  /** Jobs that somebody had got before. */
+  /** The number of duplicate jobs, which a worker had received before. */
   readonly again: number;
 }
 
-/** A pool: each connection is used by turns of its own. */
+/** Statistics of a client's connection pool. Each connection sends its requests independently. */
 export interface RunConnections {
   readonly count: number;
-  /** Those that the end of the run finds without a reply for over 300 ms. */
+  /** The number of connections that have had no reply for over 300 ms at the end of the run. */
   readonly hanging: number;
-  /** When the last of the others was well again; null: none was ever without a reply for so long. */
+  /** The latest end of a gap on any connection, ignoring gaps that are still open. Null if there is none. */
   readonly wellAt: number | null;
 }
 
@@ -79,15 +87,15 @@ export interface RunClient {
   readonly acked: number;
   readonly refused: Readonly<Record<string, number>>;
   readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;
-  /** Spans of over 300 ms without an acknowledged write. */
+  /** Periods of over 300 ms without an acknowledged write. */
   readonly gaps: readonly (readonly [number, number])[];
-  /** Null when there is no one live master at the end to compare with. */
+  /** Null unless there is exactly one live master at the end to compare with. */
   readonly lost: LostWrites | null;
-  /** What its writes are, where they are no keys of its own. */
+  /** Set if the client's writes are jobs or messages instead of keys. */
   readonly sends?: 'job' | 'message';
-  /** Only of a client that waits for something. */
+  /** Only set for a client that receives items. */
   readonly received?: RunReceived;
-  /** Only of a client with several. */
+  /** Only set for a client with several connections. */
   readonly connections?: RunConnections;
 }
 
@@ -109,7 +117,7 @@ export type FinalView =
       readonly flags: readonly string[];
       readonly replicas: number;
       readonly sentinels: number;
-      /** The record's name; a sentinel with several masters has several views. */
+      /** The name of the monitored master. A Sentinel with several masters has one view for each. */
       readonly name: string;
     };
 
@@ -126,20 +134,26 @@ export interface RunDocument {
   readonly seed: number;
   readonly source: string;
   readonly durationMs: number;
-  /** What was over when time zero came. */
+  /** Events before time zero, except those whose state is still active then. */
   readonly startUp: readonly RunEvent[];
-  /** What was in force then, at its own time, and all that came later. */
+  /**
+   * Events from time zero on, preceded by the earlier events whose state (such as SDOWN) is still active
+   * then.
+   */
   readonly events: readonly RunEvent[];
   readonly actions: readonly RunAction[];
   readonly failovers: readonly RunFailover[];
   readonly clients: readonly RunClient[];
   readonly final: readonly FinalView[];
   readonly expectations: readonly RunExpectation[];
-  /** What the scenario or deployment asks for that the simulation leaves out. */
+  /** Features that the scenario or deployment uses and the simulation does not model. */
   readonly unmodelled: readonly string[];
 }
 
-/** From the first start of a server on. Where nothing is done to a cluster, that is what there is to tell. */
+/**
+ * Returns all events from the first server start on, in order. For a run without actions, the start-up is all
+ * there is to report.
+ */
 export function fromTheStart<Event extends Pick<RunEvent, 't'>>({
   startUp,
   events,

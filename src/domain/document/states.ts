@@ -1,93 +1,102 @@
-/** States that one event begins and another ends: whom a Sentinel holds for down, and since when; whether it is in TILT. */
+/** Derives from events the periods in which a Sentinel marks a node as down (SDOWN, ODOWN) or is in TILT. */
 import { EVENTS } from '../../../models/events.ts';
 import { type InstancePayload, parseInstance, parseSwitch } from './payload.ts';
 import type { RunEvent } from './runDocument.ts';
 
-type Said = Pick<RunEvent, 'node' | 'event' | 'message'>;
+type UntimedEvent = Pick<RunEvent, 'node' | 'event' | 'message'>;
 
-export interface StateSpan<Event extends Said> {
+export interface StateSpan<Event extends UntimedEvent> {
   readonly began: Event;
-  /** Null: to the end. */
+  /** Null if the state lasts to the end of the run. */
   ended: Event | null;
 }
 
-const ENDS: ReadonlyMap<string, string> = new Map(
+const START_BY_END_EVENT: ReadonlyMap<string, string> = new Map(
   Object.entries(EVENTS).flatMap(([event, { ends }]) => (ends === null ? [] : [[event, ends]])),
 );
-/** A process that starts or ends has forgotten what it held. */
-const LIVES: ReadonlySet<string> = new Set(['ready', 'exited', 'simulated-crash']);
-/** What a Sentinel begins to see anew; of a switch, the peers stay as they were (S-SWITCH-5). */
-const FORGETTING = ['+monitor', '-monitor', '+reset-master', '+switch-master'];
+/** A process that starts or ends loses all its states. */
+const LIFECYCLE_EVENTS: ReadonlySet<string> = new Set(['ready', 'exited', 'simulated-crash']);
+/**
+ * Events that reset a Sentinel's states for one master. A switch keeps the states of peer Sentinels
+ * (S-SWITCH-5).
+ */
+const RESET_EVENTS = ['+monitor', '-monitor', '+reset-master', '+switch-master'];
 
-/** Event → the beginning of the one state that it begins or ends; null: it may end several. */
-const CHANGES: ReadonlyMap<string, string | null> = new Map([
-  ...[...LIVES, ...FORGETTING].map((event) => [event, null] as const),
-  ...[...ENDS, ...[...ENDS.values()].map((event) => [event, event] as const)],
+/**
+ * Event → the start event of the one state that it begins or ends. Null if the event may end several states.
+ */
+const STATE_CHANGES: ReadonlyMap<string, string | null> = new Map([
+  ...[...LIFECYCLE_EVENTS, ...RESET_EVENTS].map((event) => [event, null] as const),
+  ...[...START_BY_END_EVENT, ...[...START_BY_END_EVENT.values()].map((event) => [event, event] as const)],
 ]);
 
-/** In the order of their beginnings. */
-export function statesOf<Event extends Said>(events: readonly Event[]): StateSpan<Event>[] {
+/** Returns the periods of all states, in order of their start. */
+export function statesOf<Event extends UntimedEvent>(events: readonly Event[]): StateSpan<Event>[] {
   const spans: StateSpan<Event>[] = [];
   for (const event of events) {
-    const begun = CHANGES.get(event.event);
-    if (begun === undefined) continue;
+    const startEvent = STATE_CHANGES.get(event.event);
+    if (startEvent === undefined) continue;
     for (const span of spans) {
       if (span.ended !== null || span.began.node !== event.node) continue;
-      if (endsBy(span.began, event, begun)) span.ended = event;
+      if (isEndedBy(span.began, event, startEvent)) span.ended = event;
     }
-    if (begun === event.event) spans.push({ began: event, ended: null });
+    if (startEvent === event.event) spans.push({ began: event, ended: null });
   }
   return spans;
 }
 
-function endsBy(began: Said, { event, message }: Said, begun: string | null): boolean {
-  if (begun !== null) return began.event === begun && isSame(began.message, message);
-  if (LIVES.has(event)) return true;
+function isEndedBy(
+  began: UntimedEvent,
+  { event, message }: UntimedEvent,
+  startEvent: string | null,
+): boolean {
+  if (startEvent !== null) return began.event === startEvent && isSameInstance(began.message, message);
+  if (LIFECYCLE_EVENTS.has(event)) return true;
   const { type, master } = parseInstance(began.message);
   if (event === '+switch-master') return type !== 'sentinel' && master === parseSwitch(message).master;
   return master === parseInstance(message).master;
 }
 
-function isSame(a: string, b: string): boolean {
+function isSameInstance(a: string, b: string): boolean {
   const one = parseInstance(a);
   const other = parseInstance(b);
   return one.type === other.type && one.name === other.name && one.master === other.master;
 }
 
-/** True for a `+tilt` of a Sentinel that was in TILT already: its time begins anew (S-TILT-2). */
+/** True for a `+tilt` of a Sentinel that is already in TILT, which restarts the TILT period (S-TILT-2). */
 export function isTiltAgain(events: readonly RunEvent[], event: RunEvent): boolean {
   if (event.event !== '+tilt') return false;
   const before = events.slice(0, events.indexOf(event));
   const last = before.findLast(
-    ({ node, event: name }) => node === event.node && (name.endsWith('tilt') || LIVES.has(name)),
+    ({ node, event: name }) => node === event.node && (name.endsWith('tilt') || LIFECYCLE_EVENTS.has(name)),
   );
   return last?.event === '+tilt';
 }
 
-/** Those beginnings whose states last to the end. */
-export function inForce<Event extends Said>(events: readonly Event[]): Event[] {
+/** Returns the start events of the states that are still active after the last event. */
+export function inForce<Event extends UntimedEvent>(events: readonly Event[]): Event[] {
   return statesOf(events).flatMap(({ began, ended }) => (ended === null ? [began] : []));
 }
 
-/** How long a Sentinel held a node for down: alone (`+sdown`), or with a quorum (`+odown`). */
+/** A period in which a Sentinel marked a node as down, on its own (`+sdown`) or with a quorum (`+odown`). */
 export interface DownSpan extends Pick<InstancePayload, 'type' | 'host' | 'master'> {
   readonly began: RunEvent;
   readonly sentinel: string;
   readonly from: number;
-  /** Null: to the end of the run. */
+  /** Null if the period lasts to the end of the run. */
   readonly until: number | null;
 }
 
-const spansOfRuns = new WeakMap<readonly RunEvent[], readonly DownSpan[]>();
+const downSpanCache = new WeakMap<readonly RunEvent[], readonly DownSpan[]>();
 
-/** Worked out once for the events of a run. */
+/** Returns the SDOWN and ODOWN periods of a run. The result is cached per event array. */
 export function downSpans(events: readonly RunEvent[]): readonly DownSpan[] {
-  let spans = spansOfRuns.get(events);
+  let spans = downSpanCache.get(events);
   if (spans === undefined) {
     spans = statesOf(events)
       .filter(({ began }) => began.event !== '+tilt')
       .map(downSpan);
-    spansOfRuns.set(events, spans);
+    downSpanCache.set(events, spans);
   }
   return spans;
 }

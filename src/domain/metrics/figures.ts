@@ -1,4 +1,4 @@
-/** A run in figures: what each is called, in what unit, and how it is had from a run document. */
+/** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
 import { meaningOf } from '../document/actions/actions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../document/runDocument.ts';
@@ -6,7 +6,7 @@ import { downtimeMs, totalOutageMs } from './outage.ts';
 import { faultOf, type PhaseName, phasesOf } from './phases.ts';
 import { twoMastersMs } from './twoMasters.ts';
 
-interface Figure {
+interface MetricDefinition {
   readonly label: string;
   readonly unit: 'ms' | 'count';
   readonly meaning: string;
@@ -47,11 +47,11 @@ export const FIGURES = {
   },
   lost: { label: 'lost writes', unit: 'count', meaning: 'acknowledged, and not on the master at the end' },
   refused: { label: 'refused writes', unit: 'count', meaning: 'requests of clients that failed' },
-} as const satisfies Record<string, Figure> & Record<PhaseName, Figure>;
+} as const satisfies Record<string, MetricDefinition> & Record<PhaseName, MetricDefinition>;
 
 export type FigureName = keyof typeof FIGURES;
 
-/** Null where the run cannot tell. */
+/** The value of each metric. Null if the run provides no data for it. */
 export type Figures = Readonly<Record<FigureName, number | null>>;
 
 export function figuresOf(run: RunDocument): Figures {
@@ -75,31 +75,31 @@ export function figuresOf(run: RunDocument): Figures {
     needless: needlessOf(run),
     twoMasters: twoMastersMs(run),
     lost: lostWritesOf(clients),
-    refused: clients.length === 0 ? null : total(clients.flatMap(({ refused }) => Object.values(refused))),
+    refused: clients.length === 0 ? null : sumOf(clients.flatMap(({ refused }) => Object.values(refused))),
   };
 }
 
-/** How many failovers were needless. */
+/** Returns the number of false failovers: those that replaced a master that was healthy or only paused. */
 export function needlessOf(run: Pick<RunDocument, 'failovers' | 'actions'>): number {
-  return promotionsOf(run).filter((failover) => isNeedless(failover, run.actions)).length;
+  return promotionsOf(run).filter((failover) => isFalseFailover(failover, run.actions)).length;
 }
 
-/** Attempts that promoted a replica. */
+/** Returns the attempts that promoted a replica. */
 export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): RunFailover[] {
   return failovers.filter(({ promotedAt }) => promotedAt !== null);
 }
 
-/** Null when the losses of no client could be counted. */
+/** Returns the total number of lost writes. Null if they could not be counted for any client. */
 export function lostWritesOf(clients: readonly RunClient[]): number | null {
   const counts = clients.flatMap(({ lost }) => (lost === null ? [] : [lost.count]));
-  return counts.length === 0 ? null : total(counts);
+  return counts.length === 0 ? null : sumOf(counts);
 }
 
-function total(counts: readonly number[]): number {
+function sumOf(counts: readonly number[]): number {
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Counts by name, added up over clients or runs: refusals by kind, losses by reason. */
+/** Sums counts by name over clients or runs, such as refusals by kind or lost writes by reason. */
 export function added(counts: readonly Readonly<Record<string, number>>[]): Map<string, number> {
   const sums = new Map<string, number>();
   for (const [name, count] of counts.flatMap(Object.entries<number>))
@@ -108,8 +108,8 @@ export function added(counts: readonly Readonly<Record<string, number>>[]): Map<
 }
 
 /**
- * From the last fault on the old master before the attempt, else from what the timeline last did before it, to the
- * moment when clients can learn of the new master.
+ * Returns the duration of a failover, up to the moment when clients can learn of the new master. It counts
+ * from the last fault on the old master before the attempt, or else from the last action before the attempt.
  */
 export function failoverTimeMs(failover: RunFailover, { actions }: Pick<RunDocument, 'actions'>): number {
   const before = actions.filter(({ t }) => t <= failover.tryAt);
@@ -117,16 +117,16 @@ export function failoverTimeMs(failover: RunFailover, { actions }: Pick<RunDocum
   return (failover.promotedAt ?? failover.tryAt) - cause;
 }
 
-/** Without a fault in force but that it was frozen, before an attempt that nobody asked for. */
-function isNeedless({ from, odownAt, tryAt }: RunFailover, actions: readonly RunAction[]): boolean {
-  let awaited: string | undefined;
+/** True if the failover was not forced and the old master had no active fault other than a pause. */
+function isFalseFailover({ from, odownAt, tryAt }: RunFailover, actions: readonly RunAction[]): boolean {
+  let pendingRepair: string | undefined;
   for (const action of actions) {
-    const { t, do: verb, args } = action;
+    const { t, do: actionName, args } = action;
     if (t > tryAt) break;
     if (args.length > 0 && !args.flat().includes(from)) continue;
     const { effect, endedBy } = meaningOf(action) ?? {};
-    if (effect === 'repair' && verb === awaited) awaited = undefined;
-    else if (effect === 'fault' && endedBy !== 'resume') awaited = endedBy ?? awaited;
+    if (effect === 'repair' && actionName === pendingRepair) pendingRepair = undefined;
+    else if (effect === 'fault' && endedBy !== 'resume') pendingRepair = endedBy ?? pendingRepair;
   }
-  return odownAt !== null && awaited === undefined;
+  return odownAt !== null && pendingRepair === undefined;
 }

@@ -1,4 +1,7 @@
-/** Who was a master at the start of a run: whom its Sentinels name first, else who is one at the end. */
+/**
+ * Returns the masters at the start of a run: those that Sentinel events mention first, or else the masters at
+ * the end.
+ */
 import { parseInstance } from '../document/payload.ts';
 import type { RunDocument } from '../document/runDocument.ts';
 
@@ -10,6 +13,6 @@ export function firstMasters(run: Pick<RunDocument, 'events' | 'final'>): Readon
     if (type === 'master' && !first.has(master)) first.set(master, masterHost);
   }
   if (first.size > 0) return new Set(first.values());
-  // Not read before: a run works it out for whoever does.
+  // Read `final` only as a fallback, because a simulated run computes it lazily.
   return new Set(run.final.flatMap((view) => ('role' in view && view.role === 'master' ? [view.node] : [])));
 }

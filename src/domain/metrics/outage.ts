@@ -23,7 +23,7 @@ export function gapsEndingAfter(gaps: readonly Gap[], atMs: number): Gap[] {
   return gaps.filter(([, to]) => to > atMs);
 }
 
-/** The first of the longest gaps, or null without any. */
+/** Returns the first of the longest gaps, or null if there are none. */
 export function longestGap(gaps: readonly Gap[]): Gap | null {
   return gaps.reduce<Gap | null>(
     (most, gap) => (most === null || lengthMs(gap) > lengthMs(most) ? gap : most),
@@ -31,14 +31,19 @@ export function longestGap(gaps: readonly Gap[]): Gap | null {
   );
 }
 
-/** The longest outage, in ms. */
+/** Variants of the longest outage, in ms. */
 export const longestOutageMs = {
-  /** From the last acknowledged write, which may precede the fault, to the next. This is the figure `downtime`. */
+  /**
+   * From the last acknowledged write, which may precede the fault, to the next. This is the `downtime`
+   * metric.
+   */
   wholeGap(gaps: readonly Gap[]): number {
     return longest(gaps.map(lengthMs));
   },
 
-  /** Counts only the time after the fault, so that it does not depend on the client's write interval. */
+  /**
+   * Counts only the time after the fault, so that the result does not depend on the client's write interval.
+   */
   clippedAtZero(gaps: readonly Gap[]): number {
     return longest(gaps.map(([from, to]) => to - Math.max(0, from)));
   },
@@ -56,7 +61,7 @@ export const longestOutageMs = {
     return longestMs;
   },
 
-  /** The whole gap, plus the time that was skipped inside it. */
+  /** The whole gap, plus the time that was skipped inside the gap. */
   extrapolated(gaps: readonly Gap[], skips: readonly Skip[]): number {
     const skippedMs = ([from, to]: Gap): number =>
       skips.reduce((sum, { atMs, durationMs }) => (atMs > from && atMs <= to ? sum + durationMs : sum), 0);
@@ -64,7 +69,7 @@ export const longestOutageMs = {
   },
 } as const;
 
-/** The sum of all gaps, in ms. */
+/** Variants of the sum of all gaps, in ms. */
 export const totalOutageMs = {
   wholeGap(gaps: readonly Gap[]): number {
     return gaps.reduce((sum, [from, to]) => sum + to - from, 0);
@@ -83,7 +88,7 @@ export const totalOutageMs = {
   },
 } as const;
 
-/** The figure `downtime`: the longest whole gap of any of these clients. */
+/** Returns the `downtime` metric: the longest whole gap of any of these clients. */
 export function downtimeMs(clients: readonly Pick<RunClient, 'gaps'>[]): number {
   return longestOutageMs.wholeGap(gapsOfAll(clients));
 }

@@ -1,4 +1,4 @@
-/** How long each phase of a failover took (S-TIME-1 to S-TIME-6), as data. */
+/** Measures the duration of each phase of a failover (S-TIME-1 to S-TIME-6). */
 
 import { mayTakeAway } from '../document/actions/actions.ts';
 import { parseSwitch } from '../document/payload.ts';
@@ -6,9 +6,15 @@ import type { RunAction, RunEvent, RunFailover } from '../document/runDocument.t
 import { downSpans, isHeldAt } from '../document/states.ts';
 
 /**
- * `detect` fault → first SDOWN; `agree` → start of the attempt; `elect` → leader; `promote` → the replica is a
- * master; `notice` → the leader sees that in INFO; `spread` → the first Sentinel names the new master to clients.
- * When no log of the replica tells its promotion, `promote` lasts until the leader sees it, and there is no `notice`.
+ * The phases of a failover, each ending where the next begins:
+ * - `detect`: from the fault to the first SDOWN
+ * - `agree`: until the attempt starts
+ * - `elect`: until the leader is elected
+ * - `promote`: until the replica is a master
+ * - `notice`: until the leader sees the promotion in INFO
+ * - `spread`: until the first Sentinel switches to the new master
+ *
+ * If the replica's log does not show its promotion, `promote` includes `notice`.
  */
 export type PhaseName = 'detect' | 'agree' | 'elect' | 'promote' | 'notice' | 'spread';
 
@@ -18,11 +24,14 @@ export interface Phase {
 }
 
 export interface FailoverPhases {
-  /** The fault, or the start of the attempt when it was forced or no fault is known. */
+  /**
+   * The time of the fault. If no fault is known, the first SDOWN; for a forced failover, the start of the
+   * attempt.
+   */
   readonly startAt: number;
-  /** When the first Sentinel named the new master; null when none did. */
+  /** When the first Sentinel switched to the new master. Null if none did. */
   readonly switchAt: number | null;
-  /** In order; ends with the last phase that was completed. */
+  /** The completed phases, in order. */
   readonly phases: readonly Phase[];
 }
 
@@ -34,26 +43,29 @@ export function phasesOf(
   const sdownAt = downSince(failover, events);
   const faultAt = failover.odownAt === null ? null : faultOf(failover, actions, sdownAt ?? failover.tryAt);
   const startAt = faultAt ?? sdownAt ?? failover.tryAt;
-  const becameMasterAt = promotionOf(failover, events);
-  const marks: (readonly [PhaseName, number | null])[] = [
+  const becameMasterAt = replicaPromotedAt(failover, events);
+  const phaseEnds: (readonly [PhaseName, number | null])[] = [
     ['elect', failover.electedAt],
     ['promote', becameMasterAt ?? failover.promotedAt],
   ];
-  if (becameMasterAt !== null) marks.push(['notice', failover.promotedAt]);
-  marks.push(['spread', firstSwitch(failover, events)]);
-  if (sdownAt !== null) marks.unshift(['agree', failover.tryAt]);
-  if (faultAt !== null) marks.unshift(['detect', sdownAt]);
+  if (becameMasterAt !== null) phaseEnds.push(['notice', failover.promotedAt]);
+  phaseEnds.push(['spread', firstSwitchAt(failover, events)]);
+  if (sdownAt !== null) phaseEnds.unshift(['agree', failover.tryAt]);
+  if (faultAt !== null) phaseEnds.unshift(['detect', sdownAt]);
   const phases: Phase[] = [];
   let from = startAt;
-  for (const [name, at] of marks) {
+  for (const [name, at] of phaseEnds) {
     if (at === null) break;
     phases.push({ name, ms: Math.max(0, at - from) });
     from = Math.max(from, at);
   }
-  return { startAt, switchAt: firstSwitch(failover, events), phases };
+  return { startAt, switchAt: firstSwitchAt(failover, events), phases };
 }
 
-/** The last fault on the old master before a Sentinel saw it down, or before another moment. */
+/**
+ * Returns the time of the last possible fault on the old master up to the time `before`, or null if there is
+ * none.
+ */
 export function faultOf(
   failover: Pick<RunFailover, 'from'>,
   actions: readonly RunAction[],
@@ -67,7 +79,10 @@ export function faultOf(
   return at;
 }
 
-/** The earliest SDOWN, on any Sentinel, that was still in force when the attempt began; null when it was forced. */
+/**
+ * Returns the time of the earliest SDOWN, on any Sentinel, that was still active when the attempt began. Null
+ * for a forced failover.
+ */
 export function downSince(failover: RunFailover, events: readonly RunEvent[]): number | null {
   if (failover.odownAt === null) return null;
   const since = downSpans(events).find(
@@ -81,8 +96,10 @@ export function downSince(failover: RunFailover, events: readonly RunEvent[]): n
   return since?.from ?? failover.sdownAt;
 }
 
-/** When the replica says that it became a master; null when nothing of it tells that before the leader sees it. */
-function promotionOf(failover: RunFailover, events: readonly RunEvent[]): number | null {
+/**
+ * Returns when the replica logged its promotion. Null if it logged none before the leader saw the promotion.
+ */
+function replicaPromotedAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
   const { selectedAt, promotedAt, to } = failover;
   if (selectedAt === null) return null;
   const until = promotedAt ?? Number.POSITIVE_INFINITY;
@@ -93,7 +110,7 @@ function promotionOf(failover: RunFailover, events: readonly RunEvent[]): number
   return became?.t ?? null;
 }
 
-function firstSwitch(failover: RunFailover, events: readonly RunEvent[]): number | null {
+function firstSwitchAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
   if (failover.promotedAt === null) return null;
   for (const event of events) {
     if (event.t < failover.promotedAt || event.event !== '+switch-master') continue;

@@ -1,14 +1,17 @@
-/** The one definition of quantiles: nearest rank. */
+/** Quantiles by the nearest-rank method, the only definition used in this project. */
 
-/** Guards products of percentages that no binary number is equal to. */
-const ERROR = 1e-9;
+/** Absorbs floating-point error in the rank, since many percentages have no exact binary value. */
+const EPSILON = 1e-9;
 
-/** Of ascending values the least that `percent` of them do not exceed; undefined without any. */
+/**
+ * Returns the smallest value that `percent` % of the sorted values do not exceed. Undefined if there are no
+ * values.
+ */
 export function quantile<Value>(ascending: readonly Value[], percent: number): Value | undefined {
-  return ascending[Math.max(1, Math.ceil((percent * ascending.length) / 100 - ERROR)) - 1];
+  return ascending[Math.max(1, Math.ceil((percent * ascending.length) / 100 - EPSILON)) - 1];
 }
 
-/** Of values in any order; there must be one. */
+/** Returns the median of unsorted values. `values` must not be empty. */
 export function median(values: readonly number[]): number {
   return quantile(
     [...values].sort((a, b) => a - b),
@@ -16,32 +19,35 @@ export function median(values: readonly number[]): number {
   )!;
 }
 
-/** Of as many binomial draws, the probabilities of 0, 1, 2, … hits; each follows from the one before. */
-function* binomial(draws: number, share: number): Generator<number> {
-  let log = draws * Math.log(1 - share);
-  for (let hits = 0; hits <= draws; hits++) {
+/** Yields the binomial probabilities of 0, 1, 2, … successes, each computed from the previous one. */
+function* binomial(trials: number, successProbability: number): Generator<number> {
+  let log = trials * Math.log(1 - successProbability);
+  for (let successes = 0; successes <= trials; successes++) {
     yield Math.exp(log);
-    log += Math.log((draws - hits) / (hits + 1)) + Math.log(share / (1 - share));
+    log +=
+      Math.log((trials - successes) / (successes + 1)) +
+      Math.log(successProbability / (1 - successProbability));
   }
 }
 
 /**
- * Two of the ascending values between which the quantile of all that might have been measured lies, but for the share `doubt` of such
- * intervals: by their ranks alone, whatever the distribution. Null: there are too few values for such a bound.
+ * Returns a distribution-free confidence interval for a quantile, from the ranks of the sorted sample. A
+ * bound is null if the sample is too small.
+ * @param alpha The probability that the interval misses the true quantile.
  */
 export function quantileBounds<Value>(
   ascending: readonly Value[],
   percent: number,
-  doubt: number,
+  alpha: number,
 ): { readonly low: Value | null; readonly high: Value | null } {
   const count = ascending.length;
-  let below = 0;
+  let cumulative = 0;
   let low = 0;
   let high = 0;
   for (const probability of binomial(count, percent / 100)) {
-    below += probability;
-    if (below <= doubt / 2) low++;
-    if (below < 1 - doubt / 2) high++;
+    cumulative += probability;
+    if (cumulative <= alpha / 2) low++;
+    if (cumulative < 1 - alpha / 2) high++;
   }
   return { low: ascending[low - 1] ?? null, high: ascending[high] ?? null };
 }

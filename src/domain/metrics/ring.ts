@@ -1,21 +1,27 @@
-/** Replicas that follow each other in the end: none of them has a master to be sent anything by. */
+/**
+ * Detects replicas that replicate from each other at the end of a run, so that none of them has a working
+ * master.
+ */
 import type { RunDocument } from '../document/runDocument.ts';
 
-/** The servers of the first ring of links that do not stand, each following the next (R-RSM-5); null without one. */
+/**
+ * Returns the servers of the first cycle of down replication links, each replicating from the next (R-RSM-5).
+ * Null if there is no cycle.
+ */
 export function ringOf({ final }: Pick<RunDocument, 'final'>): readonly string[] | null {
-  const follows = new Map<string, string>();
+  const masterByReplica = new Map<string, string>();
   for (const view of final) {
     if ('role' in view && view.role === 'replica' && view.link === 'down' && view.master !== null)
-      follows.set(view.node, view.master);
+      masterByReplica.set(view.node, view.master);
   }
-  for (const first of follows.keys()) {
-    const ring = [first];
-    let next = follows.get(first);
-    while (next !== undefined && !ring.includes(next)) {
-      ring.push(next);
-      next = follows.get(next);
+  for (const first of masterByReplica.keys()) {
+    const cycle = [first];
+    let next = masterByReplica.get(first);
+    while (next !== undefined && !cycle.includes(next)) {
+      cycle.push(next);
+      next = masterByReplica.get(next);
     }
-    if (next === first) return ring;
+    if (next === first) return cycle;
   }
   return null;
 }

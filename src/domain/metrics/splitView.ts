@@ -1,18 +1,24 @@
-/** Sentinels that name different masters in the end, and will not agree by themselves. */
+/**
+ * Detects Sentinels that report different masters at the end of a run and will never converge by themselves.
+ */
 import type { FinalView, RunDocument } from '../document/runDocument.ts';
 
 type SentinelView = Extract<FinalView, { readonly configEpoch: number }>;
 
-/** Who names whom, of one master and under one configuration epoch. */
+/** The nodes that different Sentinels report for the same master name and configuration epoch. */
 export interface SplitView {
   readonly name: string;
   readonly configEpoch: number;
   readonly sides: readonly { readonly master: string | null; readonly sentinels: readonly string[] }[];
 }
 
-/** The first group that is split; null where every equal epoch means one address (S-HELLO-10). */
+/**
+ * Returns the first disagreement. Null if Sentinels with equal configuration epochs report the same master
+ * (S-HELLO-10).
+ */
 export function splitView({ final }: Pick<RunDocument, 'final'>): SplitView | null {
-  // A leader names the old master under the new epoch until it switches (S-SWITCH-1).
+  // Skip leaders in mid-failover: until they switch, they hold the old master under the new epoch
+  // (S-SWITCH-1).
   const settled = final.filter(
     (view): view is SentinelView => 'configEpoch' in view && !view.flags.includes('failover_in_progress'),
   );

@@ -1,15 +1,18 @@
-/** For how long two servers that Sentinels know under one name took writes at a time: those of one of them are lost. */
+/**
+ * Measures split brain: the time in which two servers of the same master name accepted writes. The writes of
+ * one of them are lost.
+ */
 
 import { meaningOf } from '../document/actions/actions.ts';
 import { parseInstance } from '../document/payload.ts';
 import type { RunDocument, RunEvent } from '../document/runDocument.ts';
 import { firstMasters } from './firstMasters.ts';
 
-/** What keeps a server from taking writes. */
-type Obstacle = 'replica' | 'ended' | 'loading' | 'refusing';
+/** A condition that keeps a server from accepting writes. */
+type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing';
 
-/** What an event puts in the way, or (`-`) out of it. */
-const CHANGES: ReadonlyMap<string, Obstacle | `-${Obstacle}`> = new Map([
+/** Event → the blocker that it adds, or removes if prefixed with `-`. */
+const BLOCKER_CHANGES: ReadonlyMap<string, WriteBlocker | `-${WriteBlocker}`> = new Map([
   ['exited', 'ended'],
   ['shutdown-refused', '-ended'],
   ['ready', '-ended'],
@@ -19,46 +22,49 @@ const CHANGES: ReadonlyMap<string, Obstacle | `-${Obstacle}`> = new Map([
   ['writes-accepted', '-refusing'],
 ]);
 
-interface Change {
+interface BlockerChange {
   readonly t: number;
   readonly node: string;
-  readonly what: Obstacle | `-${Obstacle}`;
+  readonly what: WriteBlocker | `-${WriteBlocker}`;
 }
 
-/** Milliseconds, for all names together. */
+/** Returns the split-brain time in ms, summed over all master names. */
 export function twoMastersMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
   if (!run.events.some(isPromotion)) return 0;
-  const nameOf = namesOf(run.events);
+  const masterNameOf = masterNamesByServer(run.events);
   const masters = firstMasters(run);
-  const obstacles = new Map(
-    [...nameOf.keys()].map((node) => [node, new Set<Obstacle>(masters.has(node) ? [] : ['replica'])]),
+  const blockers = new Map(
+    [...masterNameOf.keys()].map((node) => [
+      node,
+      new Set<WriteBlocker>(masters.has(node) ? [] : ['replica']),
+    ]),
   );
   let total = 0;
   let since = 0;
-  const pass = (t: number) => {
+  const advanceTo = (t: number) => {
     if (t <= since) return;
-    total += (t - since) * rivals(obstacles, nameOf);
+    total += (t - since) * countExtraMasters(blockers, masterNameOf);
     since = t;
   };
   for (const { t, node, what } of changesOf(run)) {
-    pass(t);
-    if (what.startsWith('-')) obstacles.get(node)?.delete(what.slice(1) as Obstacle);
-    else obstacles.get(node)?.add(what as Obstacle);
+    advanceTo(t);
+    if (what.startsWith('-')) blockers.get(node)?.delete(what.slice(1) as WriteBlocker);
+    else blockers.get(node)?.add(what as WriteBlocker);
   }
-  pass(run.durationMs);
+  advanceTo(run.durationMs);
   return total;
 }
 
-/** Servers that take writes, less one for each name. */
-function rivals(
-  obstacles: ReadonlyMap<string, ReadonlySet<Obstacle>>,
-  nameOf: ReadonlyMap<string, string>,
+/** Counts the servers that accept writes, minus one for each master name that has any. */
+function countExtraMasters(
+  blockers: ReadonlyMap<string, ReadonlySet<WriteBlocker>>,
+  masterNameOf: ReadonlyMap<string, string>,
 ): number {
   const taken = new Set<string>();
   let count = 0;
-  for (const [node, own] of obstacles) {
+  for (const [node, own] of blockers) {
     if (own.size > 0) continue;
-    const name = nameOf.get(node)!;
+    const name = masterNameOf.get(node)!;
     if (taken.has(name)) count++;
     else taken.add(name);
   }
@@ -69,8 +75,8 @@ function isPromotion({ event, message }: RunEvent): boolean {
   return event === 'role-changed' && message === 'master';
 }
 
-/** Server → the name under which Sentinels first knew it. */
-function namesOf(events: readonly RunEvent[]): Map<string, string> {
+/** Maps each server to the master name under which the Sentinels first knew it. */
+function masterNamesByServer(events: readonly RunEvent[]): Map<string, string> {
   const names = new Map<string, string>();
   for (const { message } of events) {
     const { type, host, master } = parseInstance(message);
@@ -79,18 +85,18 @@ function namesOf(events: readonly RunEvent[]): Map<string, string> {
   return names;
 }
 
-function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>): Change[] {
-  const changes: Change[] = [];
+function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>): BlockerChange[] {
+  const changes: BlockerChange[] = [];
   for (const action of actions) {
     const ends = meaningOf(action)?.life === 'ends';
-    // Who is started again takes writes when it is ready.
+    // Skip `start`: a restarted server accepts writes only from its `ready` event on.
     if (!ends && action.do !== 'resume') continue;
     const what = ends ? 'ended' : '-ended';
     for (const node of action.args.flat()) changes.push({ t: action.t, node: String(node), what });
   }
   for (const [index, each] of events.entries()) {
     const { t, node, event } = each;
-    const what = event === 'role-changed' ? roleIn(each) : CHANGES.get(event);
+    const what = event === 'role-changed' ? roleChangeOf(each) : BLOCKER_CHANGES.get(event);
     if (what !== undefined) changes.push({ t, node, what });
     if (event !== 'ready') continue;
     const later = events.slice(index + 1).filter((other) => other.node === node);
@@ -99,11 +105,14 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
   return changes.sort((a, b) => a.t - b.t);
 }
 
-function roleIn(event: RunEvent): 'replica' | '-replica' {
+function roleChangeOf(event: RunEvent): 'replica' | '-replica' {
   return isPromotion(event) ? '-replica' : 'replica';
 }
 
-/** It begins as its configuration file says, and a replica soon tries to connect; what changes its role does so too. */
+/**
+ * Infers a restarted server's role, which comes from its configuration file. It is a replica if it connects
+ * to a master before any role change, or if its first role change is a promotion.
+ */
 function roleAfterStart(later: readonly RunEvent[]): 'replica' | '-replica' {
   const change = later.find(({ event }) => event === 'role-changed');
   const connecting = later.find(({ event }) => event === 'replica-connecting');
@@ -111,7 +120,10 @@ function roleAfterStart(later: readonly RunEvent[]): 'replica' | '-replica' {
   return change !== undefined && isPromotion(change) ? 'replica' : '-replica';
 }
 
-/** Until it first counts its replicas it has none, and says only then that it refuses writes (R-MINREP-1). */
+/**
+ * Infers whether min-replicas-to-write blocks a restarted server. It starts with no good replicas, but logs
+ * that it refuses writes only when it first counts them (R-MINREP-1).
+ */
 function fenceAfterStart(later: readonly RunEvent[]): 'refusing' | '-refusing' {
   const first = later.find(({ event }) => event === 'writes-refused' || event === 'writes-accepted');
   return first?.event === 'writes-refused' ? 'refusing' : '-refusing';

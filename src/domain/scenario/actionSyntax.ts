@@ -1,4 +1,6 @@
-/** How the verbs of a timeline are written in a scenario file: their shape, how they are read, and how they are written back. */
+/**
+ * The syntax of timeline actions in a scenario file: the schema of each, and how it is parsed and serialized.
+ */
 
 import * as z from 'zod';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
@@ -12,12 +14,12 @@ import { conditionsValue, durationUs, type LinkConditions, readConditions } from
 import { conditions, count, duration, groups, signedDuration, target, word } from './shapes.ts';
 import { type Names, readGroups, readTarget, type Target, targetValue } from './targets.ts';
 
-type Groups = readonly [Target, Target];
+type TargetPair = readonly [Target, Target];
 
 export const PATIENCE_US = 60_000_000;
 
-/** What each verb says besides its name; `forUs` is there where it can end by itself. */
-interface Particulars {
+/** The parameters of each action. Actions that can end by themselves have a duration `forUs`. */
+interface ActionParameters {
   kill: { readonly target: Target };
   stop: { readonly target: Target };
   start: { readonly target: Target };
@@ -25,61 +27,61 @@ interface Particulars {
   resume: { readonly target: Target };
   isolate: { readonly target: Target; readonly forUs: number | null };
   rejoin: { readonly target: Target };
-  cut: { readonly groups: Groups; readonly forUs: number | null };
-  'cut-one-way': { readonly groups: Groups; readonly forUs: number | null };
-  /** Null: every cut is healed. */
-  heal: { readonly groups: Groups | null };
+  cut: { readonly groups: TargetPair; readonly forUs: number | null };
+  'cut-one-way': { readonly groups: TargetPair; readonly forUs: number | null };
+  /** If `groups` is null, all partitions are healed. */
+  heal: { readonly groups: TargetPair | null };
   command: { readonly target: Target; readonly words: readonly string[] };
   'redis-cli': CliInvocation & { readonly target: Target };
   network: {
     readonly conditions: LinkConditions;
-    readonly between: Groups | null;
+    readonly between: TargetPair | null;
     readonly forUs: number | null;
   };
   clock: { readonly target: Target; readonly byUs: number };
-  /** `backup` counts the node's RDB files back from the newest (0). */
+  /** `backup` selects one of the node's RDB files, counting back from the newest (0). */
   restore: { readonly target: Target; readonly backup: number };
   'power-off': { readonly target: Target };
   disk: { readonly target: Target; readonly full: boolean; readonly forUs: number | null };
-  /** `afterUs`: how long each look-up takes to fail; null: the names resolve. */
+  /** `afterUs` is the time that each lookup takes to fail. Null makes the hostnames resolve again. */
   names: { readonly target: Target; readonly afterUs: number | null; readonly forUs: number | null };
 }
 
-export type ActionName = keyof Particulars;
-export type Action = { [Name in ActionName]: { readonly do: Name } & Particulars[Name] }[ActionName];
+export type ActionName = keyof ActionParameters;
+export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
 export type ActionOf<Name extends ActionName> = Extract<Action, { readonly do: Name }>;
 
-interface Writing<Said> {
-  readonly shape: () => z.ZodType;
-  /** Whom it hits, of a verb that says nothing else. */
-  readonly hits?: 'processes' | 'machines' | 'pairs';
-  /** True: the entry may have a `for:`. */
-  readonly lasting?: true;
-  read(value: YamlNode, names: Names): Omit<Said, 'forUs'>;
-  write(said: Said): unknown;
+interface ActionSyntax<Params> {
+  readonly schema: () => z.ZodType;
+  /** The kind of target. Only set for actions whose sole parameter is their target. */
+  readonly targetKind?: 'processes' | 'machines' | 'pairs';
+  /** True if the entry may have a `for:` duration. */
+  readonly hasDuration?: true;
+  read(value: YamlNode, names: Names): Omit<Params, 'forUs'>;
+  write(params: Params): unknown;
 }
 
-function onTarget(scope: 'processes' | 'machines'): Writing<{ readonly target: Target }> {
+function onTarget(scope: 'processes' | 'machines'): ActionSyntax<{ readonly target: Target }> {
   return {
-    shape: () => target,
-    hits: scope,
+    schema: () => target,
+    targetKind: scope,
     read: (value, names) => ({ target: readTarget(value, names, scope) }),
-    write: (said) => targetValue(said.target),
+    write: (params) => targetValue(params.target),
   };
 }
 
-const BETWEEN: Writing<{ readonly groups: Groups }> = {
-  shape: () => groups,
-  hits: 'pairs',
+const BETWEEN_GROUPS: ActionSyntax<{ readonly groups: TargetPair }> = {
+  schema: () => groups,
+  targetKind: 'pairs',
   read: (value, names) => ({ groups: readGroups(value, names, 'machines') }),
-  write: (said) => said.groups.map(targetValue),
+  write: (params) => params.groups.map(targetValue),
 };
 
 const textOf = (value: YamlNode) => (value.kind === 'scalar' ? value.text : '');
 
-/** What is wrong with the options of redis-cli, or null. */
-function cliProblem(words: readonly string[]): string | null {
-  const parsed = parseCli(words, undefined);
+/** Returns an error message if the redis-cli options are invalid or not simulated, otherwise null. */
+function cliProblem(args: readonly string[]): string | null {
+  const parsed = parseCli(args, undefined);
   if ('problem' in parsed) return parsed.problem;
   const option = 'unsimulated' in parsed ? parsed.unsimulated : parsed.options.tool;
   return option === null
@@ -89,26 +91,26 @@ function cliProblem(words: readonly string[]): string | null {
 
 const nodeOf = (value: YamlNode, names: Names) => readTarget(child(value, 'node')!, names, 'processes');
 
-const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = {
+const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> } = {
   kill: onTarget('processes'),
   stop: onTarget('processes'),
   start: onTarget('processes'),
-  pause: { ...onTarget('processes'), lasting: true },
+  pause: { ...onTarget('processes'), hasDuration: true },
   resume: onTarget('processes'),
-  isolate: { ...onTarget('machines'), lasting: true },
+  isolate: { ...onTarget('machines'), hasDuration: true },
   rejoin: onTarget('machines'),
-  cut: { ...BETWEEN, lasting: true },
-  'cut-one-way': { ...BETWEEN, lasting: true },
+  cut: { ...BETWEEN_GROUPS, hasDuration: true },
+  'cut-one-way': { ...BETWEEN_GROUPS, hasDuration: true },
   heal: {
-    shape: () =>
+    schema: () =>
       z.union([groups, z.literal('all'), z.literal(true), z.null()], {
         error: 'the word all or two groups are expected: [[a, b], [c]]',
       }),
-    read: (value, names) => (value.kind === 'list' ? BETWEEN.read(value, names) : { groups: null }),
-    write: (said) => said.groups?.map(targetValue) ?? 'all',
+    read: (value, names) => (value.kind === 'list' ? BETWEEN_GROUPS.read(value, names) : { groups: null }),
+    write: (params) => params.groups?.map(targetValue) ?? 'all',
   },
   command: {
-    shape: () =>
+    schema: () =>
       z.array(word, { error: 'a list is expected: [node, WORD, ...]' }).min(2, {
         error: 'a node and at least one word are expected: [node, WORD, ...]',
       }),
@@ -119,10 +121,10 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
         words: words.map(textOf),
       };
     },
-    write: (said) => [targetValue(said.target), ...said.words],
+    write: (params) => [targetValue(params.target), ...params.words],
   },
   'redis-cli': {
-    shape: () =>
+    schema: () =>
       z.union(
         [
           z.array(word).min(1),
@@ -163,8 +165,8 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
     },
   },
   network: {
-    shape: () => z.strictObject({ ...conditions, between: groups.optional() }),
-    lasting: true,
+    schema: () => z.strictObject({ ...conditions, between: groups.optional() }),
+    hasDuration: true,
     read(value, names) {
       const between = child(value, 'between');
       return {
@@ -172,21 +174,21 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
         between: between === undefined ? null : readGroups(between, names, 'machines'),
       };
     },
-    write: (said) => ({
-      ...conditionsValue(said.conditions),
-      ...(said.between === null ? {} : { between: said.between.map(targetValue) }),
+    write: (params) => ({
+      ...conditionsValue(params.conditions),
+      ...(params.between === null ? {} : { between: params.between.map(targetValue) }),
     }),
   },
   clock: {
-    shape: () => z.strictObject({ node: target, by: signedDuration }),
+    schema: () => z.strictObject({ node: target, by: signedDuration }),
     read: (value, names) => ({
       target: nodeOf(value, names),
       byUs: durationUs(child(value, 'by')) ?? 0,
     }),
-    write: (said) => ({ node: targetValue(said.target), by: durationText(said.byUs) }),
+    write: (params) => ({ node: targetValue(params.target), by: durationText(params.byUs) }),
   },
   restore: {
-    shape: () =>
+    schema: () =>
       z.union([target, z.strictObject({ node: target, backup: count.optional() })], {
         error: 'a node or { node, backup } is expected',
       }),
@@ -194,20 +196,20 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
       target: value.kind === 'mapping' ? nodeOf(value, names) : readTarget(value, names, 'processes'),
       backup: Number(childText(value, 'backup') ?? 0),
     }),
-    write: (said) => ({ node: targetValue(said.target), backup: said.backup }),
+    write: (params) => ({ node: targetValue(params.target), backup: params.backup }),
   },
   'power-off': onTarget('processes'),
   disk: {
-    shape: () => z.strictObject({ node: target, full: z.boolean() }),
-    lasting: true,
+    schema: () => z.strictObject({ node: target, full: z.boolean() }),
+    hasDuration: true,
     read: (value, names) => ({
       target: nodeOf(value, names),
       full: childText(value, 'full') === 'true',
     }),
-    write: (said) => ({ node: targetValue(said.target), full: said.full }),
+    write: (params) => ({ node: targetValue(params.target), full: params.full }),
   },
   names: {
-    shape: () =>
+    schema: () =>
       z.union(
         [
           z.strictObject({ unresolvable: target, after: duration.optional() }),
@@ -215,7 +217,7 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
         ],
         { error: '{ unresolvable: [nodes], after: 250ms } or { resolvable: [nodes] } is expected' },
       ),
-    lasting: true,
+    hasDuration: true,
     read(value, names) {
       const unresolvable = child(value, 'unresolvable');
       return {
@@ -230,42 +232,45 @@ const WRITINGS: { readonly [Name in ActionName]: Writing<Particulars[Name]> } = 
   },
 };
 
-export const ACTION_NAMES = Object.keys(WRITINGS) as readonly ActionName[];
+export const ACTION_NAMES = Object.keys(SYNTAX) as readonly ActionName[];
 
 export function isActionName(text: string): text is ActionName {
-  return Object.hasOwn(WRITINGS, text);
+  return Object.hasOwn(SYNTAX, text);
 }
 
-/** Timeline verb → the shape of an entry with that verb. */
+/** Action name → the schema of a timeline entry with that action. */
 export const actionSchemas = lazy(() => {
   const entries = ACTION_NAMES.map((name): [string, z.ZodType] => {
-    const { shape, lasting } = WRITINGS[name];
-    const ending = lasting === true ? { for: duration.optional() } : {};
-    return [name, z.strictObject({ at: signedDuration, [name]: shape(), ...ending })];
+    const { schema, hasDuration } = SYNTAX[name];
+    const durationField = hasDuration === true ? { for: duration.optional() } : {};
+    return [name, z.strictObject({ at: signedDuration, [name]: schema(), ...durationField })];
   });
   return Object.fromEntries(entries) as Record<ActionName, z.ZodType>;
 });
 
-/** The verb of an entry that has its shape. */
+/** Parses the action of a timeline entry that has passed schema validation. */
 export function readAction(name: ActionName, entry: YamlNode, names: Names): Action {
-  const { read, lasting } = WRITINGS[name];
-  const ending = lasting === true ? { forUs: durationUs(child(entry, 'for')) } : {};
-  return { do: name, ...read(child(entry, name)!, names), ...ending } as Action;
+  const { read, hasDuration } = SYNTAX[name];
+  const durationField = hasDuration === true ? { forUs: durationUs(child(entry, 'for')) } : {};
+  return { do: name, ...read(child(entry, name)!, names), ...durationField } as Action;
 }
 
-/** Any verb that says no more than whom it hits and for how long. */
+/**
+ * Creates an action that has no parameters besides its target and duration.
+ * @throws Error for any other action.
+ */
 export function plainAction(
   name: ActionName,
-  whom: { readonly processes: Target; readonly machines: Target; readonly pairs: Groups },
+  targets: { readonly processes: Target; readonly machines: Target; readonly pairs: TargetPair },
   forUs: number,
 ): Action {
-  const { hits, lasting } = WRITINGS[name];
-  if (hits === undefined) throw new Error(`${name} says more than whom it hits`);
-  const said = hits === 'pairs' ? { groups: whom.pairs } : { target: whom[hits] };
-  return { do: name, ...said, ...(lasting === true ? { forUs } : {}) } as Action;
+  const { targetKind, hasDuration } = SYNTAX[name];
+  if (targetKind === undefined) throw new Error(`${name} says more than whom it hits`);
+  const params = targetKind === 'pairs' ? { groups: targets.pairs } : { target: targets[targetKind] };
+  return { do: name, ...params, ...(hasDuration === true ? { forUs } : {}) } as Action;
 }
 
-/** What stands behind the verb's name in a scenario file. */
-export function actionValue(verb: Action): unknown {
-  return (WRITINGS[verb.do] as Writing<Action>).write(verb);
+/** Returns the value that follows the action's key in a scenario file. */
+export function actionValue(action: Action): unknown {
+  return (SYNTAX[action.do] as ActionSyntax<Action>).write(action);
 }

@@ -1,4 +1,4 @@
-/** Clients of a scenario file → {@link ClientPlan}. */
+/** Parses the clients of a scenario file into {@link ClientPlan} values. */
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -67,7 +67,7 @@ function readClient(node: YamlNode, names: Names): ClientPlan {
   };
 }
 
-/** The names of the clients; one that is taken is reported. */
+/** Returns the names of the clients, and reports each name that is already in use. */
 export function readClientNames(
   node: YamlNode | undefined,
   names: Omit<Names, 'clients'>,
@@ -102,7 +102,7 @@ function checkPeriods(node: YamlNode, names: Names): void {
   }
 }
 
-/** The list under `clients`. */
+/** Parses the list under the `clients` key. */
 export function readClients(node: YamlNode | undefined, names: Names): readonly ClientPlan[] {
   return itemsOf(node).map((client) => {
     checkPeriods(client, names);

@@ -1,17 +1,17 @@
-/** Conditions of the network: read from a scenario file, and written back. */
+/** Parses and serializes the network conditions of a scenario file. */
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText, parseDuration } from '../../util/text/durations.ts';
 import { type Names, readGroups } from './targets.ts';
 
-/** Conditions of the network between two groups of nodes, per direction. Times in microseconds. */
+/** Network conditions between two groups of nodes, per direction. Times are in microseconds. */
 export interface LinkConditions {
   readonly latencyUs?: number;
   readonly jitterUs?: number;
-  /** Segments lost, per million. */
+  /** Packet loss, in segments per million. */
   readonly lossPerMillion?: number;
 }
 
-/** `between: [[..], [..]]` overrides the conditions of those pairs, in both directions. */
+/** Overrides the conditions between two groups of nodes, in both directions. */
 export interface NetworkOverride extends LinkConditions {
   readonly between: readonly [readonly string[], readonly string[]];
 }
@@ -20,7 +20,7 @@ export interface NetworkPlan extends LinkConditions {
   readonly overrides: readonly NetworkOverride[];
 }
 
-/** The text of a duration that the schema has already checked, in microseconds. */
+/** Parses a duration that has passed schema validation, in microseconds. Null if the node is absent. */
 export function durationUs(node: YamlNode | undefined): number | null {
   return node?.kind === 'scalar' ? parseDuration(node.text) : null;
 }
@@ -30,7 +30,7 @@ function lossPerMillion(text: string): number {
   return Math.round(part * 1_000_000);
 }
 
-/** Only what is written is set. */
+/** Parses latency, jitter and loss. Keys that the file omits stay unset. */
 export function readConditions(node: YamlNode): LinkConditions {
   const latencyUs = durationUs(child(node, 'latency'));
   const jitterUs = durationUs(child(node, 'jitter'));
@@ -47,14 +47,17 @@ function readOverride(node: YamlNode, names: Names): NetworkOverride {
   return { between, ...readConditions(node) };
 }
 
-/** The scenario's `network`; pairs that overlap are in file order, later ones win. */
+/**
+ * Parses the scenario's `network` key. Overrides keep their file order, and later ones win where they
+ * overlap.
+ */
 export function readNetwork(node: YamlNode | undefined, names: Names): NetworkPlan {
   if (node === undefined) return { overrides: [] };
   const pairs = [...itemsOf(child(node, 'pairs')), ...itemsOf(child(node, 'overrides'))];
   return { ...readConditions(node), overrides: pairs.map((pair) => readOverride(pair, names)) };
 }
 
-/** Network conditions as they stand in a scenario file. */
+/** Serializes network conditions for a scenario file. */
 export function conditionsValue({
   latencyUs,
   jitterUs,

@@ -1,4 +1,4 @@
-/** What holds where a scenario says nothing. */
+/** Default values for the settings that a scenario omits. */
 import type { Range } from '../../../models/random.ts';
 import type { ClientPlan, LinkConditions } from './scenario.ts';
 

@@ -1,4 +1,7 @@
-/** Expectations of a scenario file → {@link Expectation}, with a text for the report. */
+/**
+ * Parses the expectations of a scenario file into {@link Expectation} values, each with a text for the
+ * report.
+ */
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { check } from '../../util/parsing/validate.ts';
@@ -41,7 +44,7 @@ function timeBounds(value: YamlNode) {
   return { atMostUs: durationUs(child(value, 'atMost')), atLeastUs: durationUs(child(value, 'atLeast')) };
 }
 
-/** The client that is meant, null for all of them; undefined, and reported, when there is none of that name. */
+/** Returns the client's name, or null for all clients. Reports an unknown name and returns undefined. */
 function readClient(value: YamlNode, names: Names): string | null | undefined {
   const node = child(value, 'client');
   if (node?.kind !== 'scalar') return null;
@@ -150,7 +153,7 @@ function readExpectation(item: YamlNode, names: Names): Expectation | null {
   return null;
 }
 
-/** The list under `expect`. */
+/** Parses the list under the `expect` key. */
 export function readExpectations(node: YamlNode | undefined, names: Names): readonly Expectation[] {
   const items = node?.kind === 'list' ? node.items : [];
   return items

@@ -1,4 +1,4 @@
-/** The client library that a client of a scenario file writes through, with its options. */
+/** Parses the client library of a scenario's client, and the library's options. */
 import type { Shares } from '../../../models/client/libraries/application.ts';
 import { findLibrary, LIBRARY_NAMES } from '../../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
@@ -7,8 +7,8 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ClientPlan, LibraryPlan } from './scenario.ts';
 
-/** What the plain client has and a library does not, as it decides that itself. */
-const NOT_WITH_A_LIBRARY = ['connect', 'rediscover', 'timeout', 'subscribe'];
+/** Keys that only the built-in client accepts, because a library decides these behaviours itself. */
+const BUILT_IN_CLIENT_KEYS = ['connect', 'rediscover', 'timeout', 'subscribe'];
 
 function textOf(node: YamlNode): string {
   return node.kind === 'scalar' ? node.text : JSON.stringify(toPlain(node));
@@ -38,8 +38,8 @@ function checkOptions(node: YamlNode, table: OptionTable, problems: Problems): v
   }
 }
 
-function checkOthers(node: YamlNode, problems: Problems): void {
-  for (const name of NOT_WITH_A_LIBRARY) {
+function rejectBuiltInClientKeys(node: YamlNode, problems: Problems): void {
+  for (const name of BUILT_IN_CLIENT_KEYS) {
     const other = child(node, name);
     if (other === undefined) continue;
     addError(problems, other.at, `a client with a library has no ${name}: the library decides`, {
@@ -49,31 +49,31 @@ function checkOthers(node: YamlNode, problems: Problems): void {
   }
 }
 
-/** `30%` or `0%..60%`, which the schema has already checked. */
+/** Parses `30%` or `0%..60%`, which has passed schema validation. */
 function sharesOf(text: string): Shares {
   const shares = text.split('..').map((percent) => Number.parseInt(percent, 10) / 100);
   return { least: Math.min(...shares), most: Math.max(...shares) };
 }
 
-/** As a file has it. */
+/** Serializes a client's `busy` setting for a scenario file. */
 export function busyValue({ busy }: Pick<ClientPlan, 'busy'>): string | undefined {
   if (busy === undefined) return undefined;
   return [...new Set([busy.least, busy.most])].map((share) => `${Math.round(share * 100)}%`).join('..');
 }
 
-/** Nothing for the plain client. */
+/** Parses the keys `like`, `options` and `busy`. Returns an empty object for the built-in client. */
 export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan, 'library' | 'busy'> {
   const like = child(node, 'like');
   const options = child(node, 'options');
   const busy = child(node, 'busy');
   if (like?.kind !== 'scalar') {
-    const way = { expected: 'like: ioredis' };
-    if (options !== undefined) addError(problems, options.at, 'options belong to a client library', way);
-    if (busy !== undefined) addError(problems, busy.at, 'busy is simulated for client libraries only', way);
+    const hint = { expected: 'like: ioredis' };
+    if (options !== undefined) addError(problems, options.at, 'options belong to a client library', hint);
+    if (busy !== undefined) addError(problems, busy.at, 'busy is simulated for client libraries only', hint);
     return {};
   }
-  const known = findLibrary(like.text);
-  if (known === null) {
+  const model = findLibrary(like.text);
+  if (model === null) {
     addError(problems, like.at, `the client library ${like.text} is not modelled`, {
       found: like.text,
       expected: LIBRARY_NAMES.join(', '),
@@ -81,9 +81,9 @@ export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan
     });
     return {};
   }
-  checkOthers(node, problems);
-  if (options !== undefined) checkOptions(options, known.options, problems);
-  const written = (options === undefined ? {} : toPlain(options)) as LibraryPlan['options'];
-  const library = { like: like.text, options: written };
+  rejectBuiltInClientKeys(node, problems);
+  if (options !== undefined) checkOptions(options, model.options, problems);
+  const plainOptions = (options === undefined ? {} : toPlain(options)) as LibraryPlan['options'];
+  const library = { like: like.text, options: plainOptions };
   return busy?.kind === 'scalar' ? { library, busy: sharesOf(busy.text) } : { library };
 }

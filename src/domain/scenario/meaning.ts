@@ -1,33 +1,39 @@
-/** What a verb means to those who look at the cluster: whether it is a fault, what ends it, and what people call it. */
+/**
+ * The meaning of an action for reports and analyses: whether it is a fault, which action ends it, and how it
+ * is described.
+ */
 import type { ActionName } from './actionSyntax.ts';
 
-interface Words {
-  /** Of a verb that may mean this or that: the last of its arguments, in a run document, before a duration, when it means this. */
+interface ActionTexts {
+  /**
+   * For an action with several meanings: the last recorded argument, ignoring a trailing duration, that
+   * selects this meaning.
+   */
   readonly when?: string;
-  /** What happens to a node, or to several. */
+  /** Describes what happens to the target nodes. */
   readonly happens: string;
-  /** The same in at most 7 letters. */
+  /** A label of at most 7 characters. */
   readonly brief: string;
-  /** After a node, to people who know no signals. */
+  /** A plain verb phrase that follows a node name and mentions no signals, such as `crashes`. */
   readonly plainly?: string;
-  /** Whether the process runs no longer, or again. */
+  /** Whether the action stops the process from running or lets it run again. */
   readonly life?: 'ends' | 'begins';
 }
 
-interface Fault extends Words {
+interface FaultMeaning extends ActionTexts {
   readonly effect: 'fault';
-  /** The verb that ends it; null: it is over at once. */
+  /** The action that ends the fault. Null if the fault is instantaneous. */
   readonly endedBy: ActionName | null;
-  /** What the node was until then. */
+  /** Describes the node during the fault, such as `was down`. */
   readonly meanwhile: string;
 }
 
-interface NoFault extends Words {
-  /** `change`: it may take something away from a node, or give it back; `other`: it does neither. */
+interface NonFaultMeaning extends ActionTexts {
+  /** `change` may act as a fault or as a repair; `other` is neither. */
   readonly effect: 'repair' | 'change' | 'other';
   readonly endedBy?: never;
   readonly meanwhile?: never;
 }
 
-/** What a verb means to those who look at the cluster. */
-export type Meaning = Fault | NoFault;
+/** The meaning of an action for reports and analyses. */
+export type Meaning = FaultMeaning | NonFaultMeaning;

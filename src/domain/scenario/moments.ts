@@ -1,4 +1,4 @@
-/** Events that expectations speak of, as written → {@link Moment}. */
+/** Parses the event references in expectations into {@link Moment} values. */
 import { EVENTS } from '../../../models/events.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
@@ -6,12 +6,12 @@ import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts'
 import type { Moment } from './scenario.ts';
 import { type Names, readNode } from './targets.ts';
 
-/** Sentinels that only the run makes known: who led its first failover, and the others. */
+/** Roles that are only known after the run: the leader of its first failover, and the other Sentinels. */
 const RUN_ROLES: readonly string[] = ['@leader', '@voters'];
 
 type Scalar = YamlNode & { kind: 'scalar' };
 
-/** Whether the text names an event; reports one that does not. */
+/** True if the text is the name of an event. Reports an error otherwise. */
 export function isEvent(name: Scalar, names: Names): boolean {
   if (Object.hasOwn(EVENTS, name.text)) return true;
   addError(names.problems, name.at, `there is no event ${name.text}`, {
@@ -22,7 +22,7 @@ export function isEvent(name: Scalar, names: Names): boolean {
   return false;
 }
 
-/** A moment; null, and reported, when it names an unknown event or node. */
+/** Parses an event reference. Reports an unknown event or node and returns null. */
 export function readMoment(value: YamlNode, names: Names): Moment | null {
   const name = value.kind === 'scalar' ? value : child(value, 'event')!;
   if (name.kind !== 'scalar' || !isEvent(name, names)) return null;
@@ -33,7 +33,7 @@ export function readMoment(value: YamlNode, names: Names): Moment | null {
   return { event: name.text, node, message: childText(value, 'message') ?? null };
 }
 
-/** `role-changed on r1 (master)` */
+/** Formats an event reference, such as `role-changed on r1 (master)`. */
 export function momentText({ event, node, message }: Moment): string {
   return `${event}${node === null ? '' : ` on ${node}`}${message === null ? '' : ` (${message})`}`;
 }

@@ -1,16 +1,20 @@
+/** A loaded scenario that is ready to simulate. */
 import type { LoadOptions } from '../deployment/loadOptions.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface PreparedRun {
   readonly scenario: Scenario;
-  /** A deployment alone: the built-in failover test is played and judged step by step. */
+  /**
+   * True if the input was a deployment without a scenario. The built-in failover test then runs and is
+   * checked step by step.
+   */
   readonly isDeployment: boolean;
   readonly path: string;
-  /** What was said beside the path. */
+  /** The load options that were given with the path. */
   readonly reading?: LoadOptions;
 }
 
-/** A scenario that was built in code, ready to run. */
+/** Wraps a scenario that was built in code, so that it can be simulated. */
 export function preparedFrom(scenario: Scenario): PreparedRun {
   return { scenario, isDeployment: false, path: '' };
 }

@@ -1,4 +1,6 @@
-/** A scenario, read and checked: what is built, what happens to it when, and what is expected of it. */
+/**
+ * A parsed and validated scenario: the deployment, its clients, the timeline of actions and the expectations.
+ */
 import type { Shares } from '../../../models/client/libraries/application.ts';
 import type { Task } from '../../../models/client/tasks.ts';
 import type { Range } from '../../../models/random.ts';
@@ -12,41 +14,49 @@ export type { Action };
 
 export interface ClientPlan {
   readonly name: string;
-  /** A node it runs beside (same machine), or null: a machine of its own. */
+  /** The node whose machine the client shares. Null gives the client its own machine. */
   readonly at: string | null;
-  /** `sentinel`: asks all sentinels in deployment order; a list: only these; null: see `connect`. */
+  /**
+   * The Sentinels to ask: `sentinel` for all in deployment order, or a list of names. Null if the client uses
+   * `connect`.
+   */
   readonly discover: 'sentinel' | readonly string[] | null;
-  /** The name of the master that it asks Sentinels for; the first one when it is left out. */
+  /** The master name to ask the Sentinels for. Default: the first monitored master. */
   readonly master?: string;
-  /** The node that a direct client talks to, or null. */
+  /** The node that a direct client connects to. Null if the client uses `discover`. */
   readonly connect: string | null;
   readonly rediscover: 'on-error' | 'always';
-  /** What its writes are, or what it waits for; keys of its own when this is left out. */
+  /**
+   * The client's workload: pushing or popping jobs, publishing or subscribing. Default: writing its own keys.
+   */
   readonly task?: Task;
-  /** So many of it do the same side by side, each over a connection of its own; one when this is left out. */
+  /** The number of parallel connections, each running the same workload. Default: 1. */
   readonly connections?: number;
-  /** One write every so often, in microseconds; null: no writes. */
+  /** The interval between writes, in microseconds. Null for no writes. */
   readonly writeUs: number | null;
-  /** One read from a replica every so often, in microseconds; null: none. */
+  /** The interval between reads from a replica, in microseconds. Null for no reads. */
   readonly readsUs: number | null;
-  /** Reply time-out in microseconds; null: none. */
+  /** The reply timeout in microseconds. Null for no timeout. */
   readonly timeoutUs: number | null;
-  /** Drops its connection at a +switch-master of any sentinel. */
+  /** True if the client drops its connection when any Sentinel publishes `+switch-master`. */
   readonly subscribe: boolean;
   readonly user: string | null;
   readonly password: string | null;
-  /** Start, in microseconds relative to time zero. */
+  /** The start time, in microseconds relative to time zero. */
   readonly fromUs: number;
-  /** The client library that it writes through; the plain client of the simulator when this is left out. */
+  /** The client library to model. Default: the simulator's built-in client. */
   readonly library?: LibraryPlan;
-  /** For this share of its time the application's core has other work; as on a recorded machine when this is left out. */
+  /**
+   * The share of time in which the application's CPU core is busy with other work. Default: as measured on
+   * the recording machine.
+   */
   readonly busy?: Shares;
 }
 
 export interface LibraryPlan {
-  /** As written: `ioredis`, or `ioredis@5`. */
+  /** The library name as written in the scenario: `ioredis` or `ioredis@5`. */
   readonly like: string;
-  /** The library's own, as written. */
+  /** The library's own options, as written in the scenario. */
   readonly options: Readonly<Record<string, unknown>>;
 }
 
@@ -55,9 +65,9 @@ export interface TimelineEntry {
   readonly verb: Action;
 }
 
-/** How long a verb lasts that ends by itself. */
-export function forUsOf(verb: Action): number | null {
-  return 'forUs' in verb ? verb.forUs : null;
+/** Returns the duration of an action that ends by itself, or null for any other action. */
+export function forUsOf(action: Action): number | null {
+  return 'forUs' in action ? action.forUs : null;
 }
 
 interface CountBounds {
@@ -70,27 +80,33 @@ interface TimeBounds {
   readonly atLeastUs: number | null;
 }
 
-/** An event, told by its name, its node (`@leader` and `@voters` of the first failover too) and the beginning of its message. */
+/**
+ * Matches an event by its name, its node and a prefix of its message. The node may be `@leader` or `@voters`
+ * of the first failover.
+ */
 export interface Moment {
   readonly event: string;
   readonly node: string | null;
   readonly message: string | null;
 }
 
-/** What must hold at the end; each carries its text as written, for the report. */
+/** A condition that must hold at the end of the run. `text` describes it in the report. */
 export type Expectation = { readonly text: string } & (
   | { readonly kind: 'failover'; readonly withinUs: number | null; readonly happens: boolean }
-  /** How many failovers promoted a replica. */
+  /** The number of failovers that promoted a replica. */
   | ({ readonly kind: 'failovers' } & CountBounds)
   | ({ readonly kind: 'lostWrites'; readonly client: string | null } & CountBounds)
   | ({ readonly kind: 'downtime'; readonly client: string | null } & TimeBounds)
-  /** From a client's first to its last refusal of this kind (`NOREPLICAS`), the longest of the clients. */
+  /**
+   * The time from a client's first to its last refusal of one kind, such as `NOREPLICAS`; the maximum over
+   * the clients.
+   */
   | ({ readonly kind: 'refused'; readonly refusal: string; readonly client: string | null } & TimeBounds)
-  /** How many keys a node has at the end. */
+  /** The number of keys on a node at the end. */
   | ({ readonly kind: 'keys'; readonly node: string } & CountBounds)
-  /** The node that is the one master at the end. */
+  /** The node that is the master at the end. */
   | { readonly kind: 'master'; readonly node: string }
-  /** An event that must (or must not) occur, optionally on a node. */
+  /** An event that must or must not occur, optionally on a given node. */
   | {
       readonly kind: 'event';
       readonly event: string;
@@ -98,7 +114,7 @@ export type Expectation = { readonly text: string } & (
       readonly message: string | null;
       readonly happens: boolean;
     }
-  /** From the first occurrence of one event to the first one of another that is not earlier. */
+  /** The time from the first occurrence of one event to the next occurrence of another. */
   | ({ readonly kind: 'elapsed'; readonly from: Moment; readonly to: Moment } & TimeBounds)
 );
 
@@ -106,11 +122,11 @@ export interface Scenario {
   readonly name: string;
   readonly about: string;
   readonly deployment: Deployment;
-  /** Plays and judges the built-in failover test too, as of a deployment alone. */
+  /** Also runs and checks the built-in failover test, as for a deployment without a scenario. */
   readonly failoverTest?: true;
   readonly network: NetworkPlan;
   readonly dataset: { readonly keys: number; readonly valueBytes: number };
-  /** Simulated before time zero, drawn from the run's seed, in microseconds. */
+  /** The range of the settling time before time zero, in microseconds. The run's seed picks the value. */
   readonly settleUs: Range;
   readonly durationUs: number;
   readonly clients: readonly ClientPlan[];

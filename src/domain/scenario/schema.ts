@@ -1,4 +1,4 @@
-/** The shape of a scenario file. The JSON schema for editors is made from it, and files are checked against it. */
+/** The Zod schema of a scenario file. It validates files and is the source of the JSON schema for editors. */
 import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
 import { actionSchemas } from './actionSyntax.ts';
@@ -14,23 +14,23 @@ import {
   signedDuration,
 } from './shapes.ts';
 
-const override = lazy(() => z.strictObject({ between: groups, ...conditions }));
+const overrideSchema = lazy(() => z.strictObject({ between: groups, ...conditions }));
 
 const networkSchema = lazy(() =>
   z.strictObject({
     ...conditions,
-    pairs: z.array(override()).optional(),
-    overrides: z.array(override()).optional(),
+    pairs: z.array(overrideSchema()).optional(),
+    overrides: z.array(overrideSchema()).optional(),
   }),
 );
 
 const countBounds = lazy(() => ({ atMost: count.optional(), atLeast: count.optional() }));
 const timeBounds = lazy(() => ({ atMost: duration.optional(), atLeast: duration.optional() }));
-/** Which client is meant; all of them when it is left out. */
-const ofClient = lazy(() => ({ client: z.string().min(1).optional() }));
+/** The client that an expectation applies to. Default: all clients. */
+const clientField = lazy(() => ({ client: z.string().min(1).optional() }));
 
-/** The first event with this name, on this node or role, whose message begins with this text. */
-const moment = lazy(() =>
+/** Matches the first event with this name, on this node or role, whose message starts with this text. */
+const eventMatcherSchema = lazy(() =>
   z
     .union(
       [
@@ -49,7 +49,7 @@ const moment = lazy(() =>
     }),
 );
 
-/** Expectation → its shape. */
+/** Expectation name → its schema. */
 export const expectationSchemas = lazy(
   () =>
     ({
@@ -60,10 +60,10 @@ export const expectationSchemas = lazy(
         ),
       }),
       failovers: z.strictObject({ failovers: z.strictObject(countBounds()) }),
-      lostWrites: z.strictObject({ lostWrites: z.strictObject({ ...countBounds(), ...ofClient() }) }),
-      downtime: z.strictObject({ downtime: z.strictObject({ ...timeBounds(), ...ofClient() }) }),
+      lostWrites: z.strictObject({ lostWrites: z.strictObject({ ...countBounds(), ...clientField() }) }),
+      downtime: z.strictObject({ downtime: z.strictObject({ ...timeBounds(), ...clientField() }) }),
       refused: z.strictObject({
-        refused: z.strictObject({ kind: z.string().min(1), ...timeBounds(), ...ofClient() }),
+        refused: z.strictObject({ kind: z.string().min(1), ...timeBounds(), ...clientField() }),
       }),
       keys: z.strictObject({ keys: z.strictObject({ node: z.string().min(1), ...countBounds() }) }),
       master: z.strictObject({ master: z.string({ error: 'the name of a node is expected' }).min(1) }),
@@ -81,7 +81,9 @@ export const expectationSchemas = lazy(
           { error: 'an event name, or { name, node, message, happens } is expected' },
         ),
       }),
-      elapsed: z.strictObject({ elapsed: z.strictObject({ from: moment(), to: moment(), ...timeBounds() }) }),
+      elapsed: z.strictObject({
+        elapsed: z.strictObject({ from: eventMatcherSchema(), to: eventMatcherSchema(), ...timeBounds() }),
+      }),
     }) as const,
 );
 
@@ -147,22 +149,24 @@ const confLines = lazy(() =>
     .meta({ id: 'lines', description: 'lines of redis.conf or sentinel.conf' }),
 );
 
-const groupsOf = (what: string) =>
+const nodeGroupsSchema = (what: string) =>
   z.record(name, z.union([z.string().min(1), z.array(z.string().min(1))]), {
     error: `${what} names with lists of nodes are expected`,
   });
 
-const PLACE = 'places such as "192.168.1.5:6380", each with a node, are expected';
+const PUBLISHED_PORTS_ERROR = 'places such as "192.168.1.5:6380", each with a node, are expected';
 
 const wiringSchema = lazy(() =>
   z
     .strictObject({
-      machines: groupsOf('machine').optional(),
+      machines: nodeGroupsSchema('machine').optional(),
       published: z
-        .record(z.string().regex(/^.+:\d{1,5}$/, { error: PLACE }), z.string().min(1), { error: PLACE })
+        .record(z.string().regex(/^.+:\d{1,5}$/, { error: PUBLISHED_PORTS_ERROR }), z.string().min(1), {
+          error: PUBLISHED_PORTS_ERROR,
+        })
         .optional(),
       gateway: z.string().optional(),
-      networks: groupsOf('network').optional(),
+      networks: nodeGroupsSchema('network').optional(),
       aliases: z
         .record(z.string(), z.string().min(1), { error: 'host names, each with a node, are expected' })
         .optional(),
@@ -209,20 +213,20 @@ const topologySchema = lazy(() =>
       description:
         'a container that is stopped keeps its name and its address, as pods do, and whoever is on the network of its machine',
     }),
-    boxes: groupsOf('box').optional(),
+    boxes: nodeGroupsSchema('box').optional(),
     wiring: wiringSchema().optional(),
   }),
 );
 
-const texts = lazy(() => z.record(z.string(), z.string().min(1)));
+const stringMap = lazy(() => z.record(z.string(), z.string().min(1)));
 
-/** As the options of a command: `--file`, `--set`, `--hosts`, `--change`. */
+/** A deployment path with load options that mirror the flags `--file`, `--set`, `--hosts` and `--change`. */
 export const deploymentSchema = lazy(() =>
   z.strictObject({
     path: z.string().min(1),
     file: z.array(z.string().min(1)).optional(),
-    set: texts().optional(),
-    hosts: texts().optional(),
+    set: stringMap().optional(),
+    hosts: stringMap().optional(),
     change: z
       .record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()]))
       .optional()
@@ -230,7 +234,7 @@ export const deploymentSchema = lazy(() =>
   }),
 );
 
-const head = lazy(() => ({
+const commonFields = lazy(() => ({
   name: z.string().min(1).optional(),
   about: z.string().optional(),
   deployment: z
@@ -250,10 +254,10 @@ const head = lazy(() => ({
   clients: z.array(clientSchema(), { error: 'a list of clients is expected' }).optional(),
 }));
 
-/** The file without the entries of its lists of verbs and expectations, which are checked one by one. */
+/** The schema of the file without the timeline entries and expectations, which are validated one by one. */
 export const outlineSchema = lazy(() =>
   z.strictObject({
-    ...head(),
+    ...commonFields(),
     timeline: z.array(z.unknown(), { error: 'a list is expected' }).nullish(),
     expect: z.array(z.unknown(), { error: 'a list is expected' }).nullish(),
   }),
@@ -262,10 +266,10 @@ export const outlineSchema = lazy(() =>
 const anyOf = <T extends z.ZodType>(schemas: Readonly<Record<string, T>>) =>
   z.union(Object.values(schemas) as unknown as [T, ...T[]]);
 
-/** The whole file: what editors check against. */
+/** The schema of the whole file, for editors. */
 export const scenarioSchema = lazy(() =>
   z.strictObject({
-    ...head(),
+    ...commonFields(),
     timeline: z.array(anyOf<z.ZodType>(actionSchemas())).nullish(),
     expect: z.array(anyOf<z.ZodType>(expectationSchemas())).nullish(),
   }),

@@ -1,4 +1,4 @@
-/** Shapes of values that stand in several places of a scenario file. */
+/** Zod schemas for values that occur in several places of a scenario file. */
 import * as z from 'zod';
 import {
   DURATION,
@@ -26,17 +26,17 @@ export const signedDuration = z
   .refine((text) => parseDuration(text) !== null, { error: explain(true) })
   .meta({ id: 'signedDuration', description: 'a duration that may be negative: -2s' });
 
-const explainRange = (issue: { input?: unknown }) => {
+const durationRangeError = (issue: { input?: unknown }) => {
   const text = String(issue.input);
   return text.includes('..')
     ? `${text} is no range of durations such as 15s..25s`
     : explainDuration(issue.input);
 };
 
-/** A duration, or a range from which the run draws. */
+/** A duration, or a range from which the run picks one at random. */
 export const durationRange = z
-  .string({ error: explainRange })
-  .refine((text) => parseDurationRange(text) !== null, { error: explainRange })
+  .string({ error: durationRangeError })
+  .refine((text) => parseDurationRange(text) !== null, { error: durationRangeError })
   .meta({
     id: 'durationRange',
     description: 'a duration or a range: 15s..25s',
@@ -53,7 +53,7 @@ export const name = z
   .max(253)
   .meta({ id: 'name' });
 
-/** Names, boxes or roles such as `@master`. */
+/** Node names, host groups or roles such as `@master`. */
 export const target = z
   .union([z.string().min(1), z.array(z.string().min(1)).min(1)], {
     error: 'a name, a box, a role such as @master, or a list of these is expected',
@@ -66,7 +66,7 @@ export const groups = z
 
 const LOSS_ERROR = { error: 'a probability from 0 to 1 or a percentage such as 2% is expected' };
 
-const loss = z
+const lossSchema = z
   .union(
     [
       z.number().min(0, LOSS_ERROR).max(1, LOSS_ERROR),
@@ -78,7 +78,10 @@ const loss = z
 
 const BUSY_ERROR = { error: 'a percentage from 0% to 95%, or a range such as 0%..60% is expected' };
 
-/** The queue for a core that is always busy has no end. */
+/**
+ * The share of time in which a client's CPU core is busy. At most 95 %, because the queue of a fully busy
+ * core grows without bound.
+ */
 export const busy = z
   .string(BUSY_ERROR)
   .regex(/^([1-8]?\d|9[0-5])%(\.\.([1-8]?\d|9[0-5])%)?$/, BUSY_ERROR)
@@ -87,7 +90,7 @@ export const busy = z
 export const conditions = {
   latency: duration.optional(),
   jitter: duration.optional(),
-  loss: loss.optional(),
+  loss: lossSchema.optional(),
 };
 
 export const count = z.number({ error: 'a whole number is expected' }).int().min(0).max(1_000_000_000);

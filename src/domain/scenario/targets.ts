@@ -1,20 +1,20 @@
-/** Targets of verbs: the names, boxes, clients and roles that a scenario knows. */
+/** Parses the targets of actions: nodes, host groups, clients and roles. */
 
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 
-/** Names of nodes, boxes or clients, and roles that are looked up when the entry is carried out. */
+/** Names of nodes, host groups or clients, and roles. Roles are resolved when the action is applied. */
 export type Target = readonly string[];
 export type Role = '@master' | '@replicas' | '@sentinels' | '@leader';
 
 const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@leader'];
 
-/** What a target may name in a place. */
+/** The kinds of name that a target accepts in a given position. */
 export type Scope = 'processes' | 'machines' | 'nodes';
 
-/** All that can be named in a scenario. */
+/** The names that a scenario can refer to, and the list that collects parse errors. */
 export interface Names {
   readonly deployment: Deployment;
   readonly clients: readonly string[];
@@ -25,8 +25,11 @@ function nodeNames({ deployment }: Names): readonly string[] {
   return [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
 }
 
-/** Processes can be killed, machines (clients too) can be cut off; `nodes` is without roles. */
-function candidates(names: Names, scope: Scope): readonly string[] {
+/**
+ * Returns the valid names for a scope: `processes` excludes clients, `nodes` excludes roles, and `machines`
+ * allows both.
+ */
+function validNames(names: Names, scope: Scope): readonly string[] {
   const fixed = [...nodeNames(names), ...names.deployment.boxes.keys()];
   if (scope === 'machines') return [...fixed, ...names.clients, ...ROLES];
   return scope === 'processes' ? [...fixed, ...ROLES] : [...fixed, ...names.clients];
@@ -35,7 +38,7 @@ function candidates(names: Names, scope: Scope): readonly string[] {
 function readName(node: YamlNode, names: Names, scope: Scope): readonly string[] {
   if (node.kind === 'list') return node.items.flatMap((item) => readName(item, names, scope));
   if (node.kind !== 'scalar') return [];
-  const known = candidates(names, scope);
+  const known = validNames(names, scope);
   if (known.includes(node.text)) return [node.text];
   const alias = names.deployment.aliases.get(node.text);
   if (alias !== undefined) return [alias];
@@ -48,18 +51,18 @@ function readName(node: YamlNode, names: Names, scope: Scope): readonly string[]
   return [];
 }
 
-/** The names of a target, box and role names as they are; unknown ones are reported. */
+/** Parses a target, leaving host groups and roles unresolved. Reports unknown names. */
 export function readTarget(node: YamlNode, names: Names, scope: Scope): Target {
   return itemsOf(node).flatMap((item) => readName(item, names, scope));
 }
 
-/** Two groups, as in `cut: [[a, b], [c]]`. */
+/** Parses two groups, as in `cut: [[a, b], [c]]`. */
 export function readGroups(node: YamlNode, names: Names, scope: Scope): readonly [Target, Target] {
   const [first, second] = itemsOf(node);
   return [readTarget(first!, names, scope), readTarget(second!, names, scope)];
 }
 
-/** One node's name; reports any other text and gives null. */
+/** Parses the name of one node. Reports any other text and returns null. */
 export function readNode(node: YamlNode, names: Names, kind: 'redis' | 'sentinel' | 'any'): string | null {
   if (node.kind !== 'scalar') return null;
   const { redis, sentinels, aliases } = names.deployment;
@@ -76,7 +79,7 @@ export function readNode(node: YamlNode, names: Names, kind: 'redis' | 'sentinel
   return null;
 }
 
-/** A target as it stands in a scenario file. */
+/** Serializes a target for a scenario file. */
 export function targetValue(target: Target): string | readonly string[] {
   return target.length === 1 ? target[0]! : target;
 }

@@ -1,4 +1,4 @@
-/** What a client of a scenario file does, beside writing keys of its own: a row for each key of the file. */
+/** Parses and serializes the workloads that a scenario's client can have instead of writing its own keys. */
 import { type Task, type TaskCommand, wantedBy } from '../../../models/client/tasks.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -6,7 +6,7 @@ import { durationText } from '../../util/text/durations.ts';
 import { durationUs } from './conditions.ts';
 import type { ClientPlan } from './scenario.ts';
 
-const COMMANDS: Readonly<Record<string, TaskCommand>> = {
+const COMMAND_BY_KEY: Readonly<Record<string, TaskCommand>> = {
   rpush: 'RPUSH',
   publish: 'PUBLISH',
   blpop: 'BLPOP',
@@ -19,11 +19,11 @@ function taskOf(command: TaskCommand, value: YamlNode): Task {
   return { command, name: childText(value, 'queue')!, timeoutMs: timeoutUs / 1000 };
 }
 
-/** Nothing for a client that writes keys of its own. */
+/** Parses a client's task. Returns an empty object for a client that writes its own keys. */
 export function readTask(node: YamlNode, problems: Problems): Pick<ClientPlan, 'task'> {
-  const [key, other] = Object.keys(COMMANDS).filter((name) => child(node, name) !== undefined);
+  const [key, other] = Object.keys(COMMAND_BY_KEY).filter((name) => child(node, name) !== undefined);
   if (key === undefined) {
-    checkOneThing(node, ['write', 'reads'], 'like', problems);
+    checkExclusiveKeys(node, ['write', 'reads'], 'like', problems);
     return {};
   }
   if (other !== undefined) {
@@ -33,24 +33,27 @@ export function readTask(node: YamlNode, problems: Problems): Pick<ClientPlan, '
     });
   }
   const value = child(node, key)!;
-  const task = taskOf(COMMANDS[key]!, value);
-  if (wantedBy(task) !== null) checkOneThing(node, [key, 'write', 'reads'], key, problems);
+  const task = taskOf(COMMAND_BY_KEY[key]!, value);
+  if (wantedBy(task) !== null) checkExclusiveKeys(node, [key, 'write', 'reads'], key, problems);
   else if (child(node, 'write') === undefined) {
     addError(problems, value.at, `how often does it ${key}?`, { expected: 'write: 100ms beside it' });
   }
   return { task };
 }
 
-/** The key of a client's task, with its value as a file has it; nothing for keys of its own. */
+/**
+ * Serializes a client's task as a key and value of a scenario file. Empty for a client that writes its own
+ * keys.
+ */
 export function taskValue({ task }: Pick<ClientPlan, 'task'>): Readonly<Record<string, unknown>> {
-  const [key] = Object.entries(COMMANDS).find(([, command]) => command === task?.command) ?? [];
+  const [key] = Object.entries(COMMAND_BY_KEY).find(([, command]) => command === task?.command) ?? [];
   if (key === undefined || task === undefined) return {};
   const { name, timeoutMs } = task;
   return { [key]: timeoutMs === 0 ? name : { queue: name, timeout: durationText(timeoutMs * 1000) } };
 }
 
-/** Where `when` is written, only one of these may be. */
-function checkOneThing(node: YamlNode, keys: readonly string[], when: string, problems: Problems): void {
+/** Reports an error if the key `when` is present together with more than one of `keys`. */
+function checkExclusiveKeys(node: YamlNode, keys: readonly string[], when: string, problems: Problems): void {
   const [first, second] = keys.filter((name) => child(node, name) !== undefined);
   if (second === undefined || child(node, when) === undefined) return;
   addError(problems, child(node, second)!.at, `this client does one thing: ${first} or ${second}`, {

@@ -1,4 +1,4 @@
-/** The timeline of a scenario file: read, and written back. */
+/** Parses and serializes the timeline of a scenario file. */
 import { suggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { check } from '../../util/parsing/validate.ts';
@@ -16,8 +16,8 @@ import { durationUs } from './conditions.ts';
 import { forUsOf, type TimelineEntry } from './scenario.ts';
 import type { Names } from './targets.ts';
 
-/** The entry's verb; reports an entry with none, with several, or with an unknown one. */
-function verbOf(entry: YamlNode, names: Names): ActionName | null {
+/** Returns the name of the entry's action. Reports a missing, repeated or unknown action and returns null. */
+function actionNameOf(entry: YamlNode, names: Names): ActionName | null {
   if (entry.kind !== 'mapping') {
     addError(names.problems, entry.at, 'a timeline entry is a mapping', {
       found: entry.kind === 'scalar' ? entry.text : 'a list',
@@ -26,12 +26,12 @@ function verbOf(entry: YamlNode, names: Names): ActionName | null {
     return null;
   }
   const keys = [...entry.entries.keys()].filter((key) => key !== 'at' && key !== 'for');
-  const verbs = keys.filter(isActionName);
-  if (verbs.length === 1) return verbs[0]!;
+  const actionNames = keys.filter(isActionName);
+  if (actionNames.length === 1) return actionNames[0]!;
   const [unknown] = keys;
   const expected = `one of ${ACTION_NAMES.join(', ')}`;
-  if (verbs.length > 1) {
-    addError(names.problems, entry.at, `several verbs in one entry: ${verbs.join(', ')}`, {
+  if (actionNames.length > 1) {
+    addError(names.problems, entry.at, `several verbs in one entry: ${actionNames.join(', ')}`, {
       expected: 'one verb an entry',
       hint: 'write an entry with the same at for each',
     });
@@ -48,12 +48,12 @@ function verbOf(entry: YamlNode, names: Names): ActionName | null {
 }
 
 function readEntry(entry: YamlNode, names: Names): TimelineEntry | null {
-  const verb = verbOf(entry, names);
-  if (verb === null || check(actionSchemas()[verb], entry, names.problems) === null) return null;
-  return { atUs: durationUs(child(entry, 'at')) ?? 0, verb: readAction(verb, entry, names) };
+  const actionName = actionNameOf(entry, names);
+  if (actionName === null || check(actionSchemas()[actionName], entry, names.problems) === null) return null;
+  return { atUs: durationUs(child(entry, 'at')) ?? 0, verb: readAction(actionName, entry, names) };
 }
 
-/** The timeline in order of time; entries of one time stay in file order. */
+/** Parses the timeline and sorts it by time. Entries with the same time keep their file order. */
 export function readTimeline(node: YamlNode | undefined, names: Names): readonly TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   for (const item of node?.kind === 'list' ? node.items : []) {
@@ -63,7 +63,7 @@ export function readTimeline(node: YamlNode | undefined, names: Names): readonly
   return entries.sort((a, b) => a.atUs - b.atUs);
 }
 
-/** An entry as it stands in a scenario file. */
+/** Serializes a timeline entry for a scenario file. */
 export function entryValue({ atUs, verb }: TimelineEntry): Record<string, unknown> {
   const forUs = forUsOf(verb);
   return {

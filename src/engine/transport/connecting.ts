@@ -1,4 +1,4 @@
-/** How a connection comes to stand, or fails: SYNs, their answers, and the time between. */
+/** TCP connection setup: SYNs, their retransmission, and success or failure. */
 import { arrivalUs, isLost, isOpen, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
 import { type Connection, createConnection, type End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
@@ -11,20 +11,20 @@ import type { WorldState } from '../worldState.ts';
 import { addEnd, answerWithReset, forget, passes, schedule, type TransportListener } from './ends.ts';
 import { transmit } from './sending.ts';
 
-/** Starts a connection from a process. */
+/** Starts a connection attempt from a process and returns the connection's id. */
 export function openConnection(
   world: WorldState,
   process: number,
-  way: Way,
+  route: Way,
   atUs: number,
   keepAlive: KeepAlive | null,
 ): ConnectionId {
   const id = world.connections.length;
   const machine = world.processes[process]!.machine;
-  const isReached = way.machine >= 0;
-  const there = isReached ? pathOf(world.network, machine, way.machine) : null;
-  const back = isReached ? pathOf(world.network, way.machine, machine) : null;
-  const connection = createConnection(id, machine, way, [there, back]);
+  const isRoutable = route.machine >= 0;
+  const forwardPath = isRoutable ? pathOf(world.network, machine, route.machine) : null;
+  const returnPath = isRoutable ? pathOf(world.network, route.machine, machine) : null;
+  const connection = createConnection(id, machine, route, [forwardPath, returnPath]);
   connection.ends[0].keepAlive = keepAlive;
   world.connections.push(connection);
   addEnd(world, connection.ends[0], process);
@@ -80,18 +80,19 @@ export function onSynRetry(world: WorldState, { connection }: End, token: number
 }
 
 /**
- * A SYN reaches its machine: the kernel answers, whatever its process is doing. Where the answer waits for address resolution in vain, the
- * kernel forgets that somebody has asked (R-NET-3): only the next SYN is answered.
+ * Handles a SYN that reaches its machine. The kernel answers whatever the process is doing. If address
+ * resolution (ARP) for the answer fails, the kernel drops the request and answers only the next SYN
+ * (R-NET-3).
  */
 export function onSynArrives(world: WorldState, { connection }: End, listener: TransportListener): void {
   if (connection.state !== 'connecting') return;
   const target = connection.ends[1];
-  const back = target.path!;
-  if (!passes(world, target) || isLost(back, world.nowUs) || waitsInVain(back, world.nowUs)) {
+  const returnPath = target.path!;
+  if (!passes(world, target) || isLost(returnPath, world.nowUs) || waitsInVain(returnPath, world.nowUs)) {
     retrySyn(world, connection, world.nowUs);
     return;
   }
-  const answeredAtUs = arrivalUs(back, Math.max(world.nowUs, back.resolvedAtUs));
+  const answeredAtUs = arrivalUs(returnPath, Math.max(world.nowUs, returnPath.resolvedAtUs));
   const process = listener.listenerOn(target.machine, connection.port);
   if (process < 0) {
     failConnect(world, connection, answeredAtUs, 'refused');

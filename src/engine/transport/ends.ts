@@ -1,4 +1,4 @@
-/** The two ends of a connection as the kernels of their machines keep them: what everything else here builds on. */
+/** Basic operations on the two ends (sockets) of a TCP connection, shared by the other transport modules. */
 import { arrivalUs, isOpen } from '../../../models/network/conditions.ts';
 import type { Connection, End, Segment } from '../../../models/network/connection.ts';
 import type { CloseReason, ConnectFailure, ConnectionId } from '../../../models/process.ts';
@@ -6,9 +6,9 @@ import { smallInteger } from '../../../models/smallInteger.ts';
 import { type EventKind, enqueue } from '../eventQueue.ts';
 import type { WorldState } from '../worldState.ts';
 
-/** What the transport tells the processes at either end. */
+/** Callbacks through which the transport notifies processes. */
 export interface TransportListener {
-  /** The number of the live process that listens there, or -1. */
+  /** Returns the index of the live process that listens on this machine and port, or -1. */
   listenerOn(machine: number, port: number): number;
   onAccepted(process: number, connection: ConnectionId): void;
   onConnected(process: number, connection: ConnectionId): void;
@@ -17,7 +17,7 @@ export interface TransportListener {
   onClosed(process: number, connection: ConnectionId, reason: CloseReason): void;
 }
 
-/** Whether the way from this end to the other is open. */
+/** True if the network path from this end to its peer is open. */
 export function passes(world: WorldState, end: End): boolean {
   return isOpen(world.network, end.machine, end.peer.machine);
 }
@@ -33,7 +33,7 @@ export function schedule(
   enqueue(world.queue, atUs, 1, kind, 0, token, end, payload);
 }
 
-/** Lets a segment reach the other end, never before what was sent earlier. */
+/** Schedules the delivery of a segment to the peer, never before a segment that was sent earlier. */
 export function arrive(world: WorldState, end: End, peer: End, segment: Segment, atUs: number): void {
   const arrivesAtUs = smallInteger(Math.max(atUs, end.lastArrivalUs));
   if (peer.lastArrivalUs > end.lastArrivalUs)
@@ -42,7 +42,7 @@ export function arrive(world: WorldState, end: End, peer: End, segment: Segment,
   enqueue(world.queue, arrivesAtUs, 1, 'deliver', 0, 0, peer, segment);
 }
 
-/** Bytes for a socket that is gone: the kernel answers with a reset. */
+/** Sends a TCP reset in reply to data for a socket that no longer exists. */
 export function answerWithReset(world: WorldState, receiver: End): void {
   const sender = receiver.peer;
   if (!sender.open || !passes(world, receiver)) return;
@@ -51,7 +51,7 @@ export function answerWithReset(world: WorldState, receiver: End): void {
   schedule(world, arrivesAtUs, 'deliver', sender, 0, 'reset');
 }
 
-/** Numbers an end among those of its process. */
+/** Attaches an end to a process and gives it the process's next connection id. */
 export function addEnd(world: WorldState, end: End, process: number): void {
   const { ends } = world.processes[process]!;
   end.process = process;
@@ -59,7 +59,7 @@ export function addEnd(world: WorldState, end: End, process: number): void {
   ends.push(end);
 }
 
-/** Its kernel has asked long enough. */
+/** Closes an end with a timeout, after its retransmissions or keep-alive probes are exhausted. */
 export function giveUp(world: WorldState, end: End, listener: TransportListener): void {
   end.retransmission = null;
   const wasOpen = end.open;

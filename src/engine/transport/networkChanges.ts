@@ -1,4 +1,4 @@
-/** What becomes of the connections that there are when a way between machines is cut, or is there again. */
+/** Updates existing connections when a network path is partitioned or restored. */
 import type { Connection, End } from '../../../models/network/connection.ts';
 import { DELAYED_ACK_MAX_US } from '../../../models/network/retransmission.ts';
 import type { WorldState } from '../worldState.ts';
@@ -6,8 +6,9 @@ import { schedule } from './ends.ts';
 import { awaitAcknowledgement } from './retransmitting.ts';
 
 /**
- * From now on nothing gets from one machine to the other. An acknowledgement travels with the next segment or waits for 40 ms, so what
- * has arrived since is sent again and again, and whatever its sender says later waits behind it: the end of the connection, too.
+ * Drops the pending ACKs when the path from `from` to `to` is blocked. An ACK travels with the next segment
+ * or is delayed by up to 40 ms. Segments that arrived in that window are therefore retransmitted, and
+ * everything that their sender sends later, including a FIN, queues behind them.
  */
 export function loseAcknowledgements(world: WorldState, from: number, to: number): void {
   for (const connection of world.connections) {
@@ -20,14 +21,20 @@ export function loseAcknowledgements(world: WorldState, from: number, to: number
   }
 }
 
-/** Who has accepted a connection has heard at once that it stands; a kernel whose program is slow to answer does not wait for it. */
+/**
+ * True if the last segment of this end arrived and its ACK is still delayed. A kernel does not delay ACKs
+ * before its process has sent anything, or if its process is slow to answer.
+ */
 function isUnacknowledged(world: WorldState, { lastArrivalUs, peer }: End): boolean {
   if (peer.lastArrivalUs === 0 || peer.answeredAfterUs > DELAYED_ACK_MAX_US) return false;
   const answeredAtUs = peer.lastArrivalUs - peer.path!.latencyUs;
   return world.nowUs - lastArrivalUs < DELAYED_ACK_MAX_US && answeredAtUs < lastArrivalUs;
 }
 
-/** After a rejoin: what waited for address resolution goes on at the next probe. */
+/**
+ * After a machine rejoins, lets segments and SYNs that waited for address resolution (ARP) continue at the
+ * next probe.
+ */
 export function resumeProbing(world: WorldState): void {
   for (const connection of world.connections) {
     if (connection === null || connection.ends[1].machine < 0) continue;
@@ -53,7 +60,8 @@ function resumeConnecting(world: WorldState, connection: Connection): void {
   if (path.neighbour !== null || path.resolvedAtUs >= connection.unreachableAtUs) return;
   connection.synToken++;
   connection.unreachableAtUs = -1;
-  // Isolated anew meanwhile, nobody may be probing any more.
+  // If the machine was isolated again meanwhile, probing may have stopped and `resolvedAtUs` may lie in the
+  // past.
   const atUs = Math.max(world.nowUs, path.resolvedAtUs);
   schedule(world, atUs, 'syn-retry', connection.ends[0], connection.synToken, null);
 }

@@ -1,4 +1,4 @@
-/** What is sent again until it is acknowledged, and everything that waits behind it (R-NET-2). */
+/** TCP retransmission of unacknowledged segments, and the queue of segments behind them (R-NET-2). */
 import { arrivalUs, isLost, type Path, waitsInVain } from '../../../models/network/conditions.ts';
 import type { End, Retransmission, Segment } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
@@ -13,7 +13,7 @@ import { smallInteger } from '../../../models/smallInteger.ts';
 import type { WorldState } from '../worldState.ts';
 import { arrive, giveUp, passes, schedule, type TransportListener } from './ends.ts';
 
-/** The same as a plain `transmit`, where a segment may be lost or something waits already. */
+/** The slow path of `transmit`, used when a segment may be lost or a retransmission is already pending. */
 export function transmitDisturbed(
   world: WorldState,
   end: End,
@@ -30,17 +30,20 @@ export function transmitDisturbed(
     if (waiting !== null || passes(world, peer)) return;
   }
   if (waiting !== null) {
-    // Before the first time-out it leaves all the same, and asks for the way.
+    // Before the first timeout the segment is still sent, which triggers address resolution (ARP).
     if (waiting.attempts === 0 && path.neighbour !== null) startCycle(path.neighbour, atUs);
     waiting.segments.push(segment);
     return;
   }
-  beginWaiting(end, sent ? [] : [segment], acknowledgedAfterUs(end, atUs));
+  beginRetransmission(end, sent ? [] : [segment], ackDelayUs(end, atUs));
   scheduleRetransmission(world, end, atUs, path);
 }
 
-/** An end waits for an acknowledgement: of these segments, or, when there are none, of one that has arrived. */
-function beginWaiting(end: End, segments: Segment[], ackAfterUs: number): void {
+/**
+ * Starts waiting for an ACK of these segments or, if the list is empty, of a segment that has already
+ * arrived.
+ */
+function beginRetransmission(end: End, segments: Segment[], ackAfterUs: number): void {
   end.retransmission = {
     segments,
     attempts: 0,
@@ -53,10 +56,11 @@ function beginWaiting(end: End, segments: Segment[], ackAfterUs: number): void {
 }
 
 /**
- * How long the last segment of this end would have waited for its acknowledgement: until the other one spoke, or not at all when segments are
- * rare. Where the other one has nothing to say, as in a replication stream, acknowledgements travel with the next segment but one.
+ * Estimates the ACK delay of this end's last segment: the time until the peer next sent, or zero if segments
+ * are rare (quick ACK). If the peer sends nothing, as in a replication stream, it acknowledges every second
+ * segment.
  */
-function acknowledgedAfterUs({ lastArrivalUs, peer }: End, atUs: number): number {
+function ackDelayUs({ lastArrivalUs, peer }: End, atUs: number): number {
   const sinceLastUs = Math.max(0, atUs - lastArrivalUs);
   if (sinceLastUs > QUICK_ACK_AFTER_US) return 0;
   const answeredUs = peer.lastArrivalUs - peer.path!.latencyUs;
@@ -64,22 +68,23 @@ function acknowledgedAfterUs({ lastArrivalUs, peer }: End, atUs: number): number
   return sinceLastUs;
 }
 
-/** Everything sent so far has arrived, so what is sent now does not overtake anything. */
+/** True if everything sent so far has arrived, so that a new segment cannot overtake an earlier one. */
 function onlyAckMissing(waiting: Retransmission | null): boolean {
   if (waiting === null) return true;
   return waiting.firstArrived && waiting.attempts === 0 && waiting.segments.length === 0;
 }
 
-/** Its last segment has arrived, and no acknowledgement will come back. */
+/** Starts the retransmission timer for a sender whose last segment arrived but whose ACK is lost. */
 export function awaitAcknowledgement(world: WorldState, sender: End): void {
-  beginWaiting(sender, [], 0);
-  // Nothing leaves yet, so nobody asks for the way to an isolated machine.
+  beginRetransmission(sender, [], 0);
+  // Nothing is sent yet, so address resolution (ARP) for an isolated machine does not start.
   startTimer(world, sender, Math.max(world.nowUs, sender.lastArrivalUs));
 }
 
 /**
- * R-NET-2: a time-out, doubling. Towards an isolated machine the segment waits for address resolution, and each cycle of that which
- * fails takes one doubling back: a time-out shorter than a cycle makes one follow the other, a longer one stays as it is.
+ * Schedules the next retransmission with exponential backoff (R-NET-2). Towards an isolated machine the
+ * segment waits for address resolution (ARP), and each failed resolution cycle undoes one doubling. So with a
+ * timeout shorter than a cycle the cycles run back to back, and a longer timeout stays constant.
  */
 function scheduleRetransmission(world: WorldState, end: End, atUs: number, path: Path): void {
   const retransmission = end.retransmission!;
@@ -115,7 +120,7 @@ export function onRetransmit(world: WorldState, end: End, token: number, listene
     }
     deliverOldest(world, end, path);
   }
-  if (isProbe(retransmission)) retransmission.isProbed = true;
+  if (isTailLossProbe(retransmission)) retransmission.isProbed = true;
   else retransmission.attempts++;
   if (retransmission.attempts > MAX_RETRANSMISSIONS) {
     giveUp(world, end, listener);
@@ -124,8 +129,8 @@ export function onRetransmit(world: WorldState, end: End, token: number, listene
   scheduleRetransmission(world, end, world.nowUs, path);
 }
 
-/** A segment that is alone is sent once more before time-outs begin to double (tail loss probe). */
-function isProbe({ isProbed, attempts, segments, firstArrived }: Retransmission): boolean {
+/** True for a tail loss probe: a lone segment is resent once before the timeout starts to double. */
+function isTailLossProbe({ isProbed, attempts, segments, firstArrived }: Retransmission): boolean {
   return !isProbed && attempts === 0 && segments.length + (firstArrived ? 1 : 0) === 1;
 }
 
@@ -138,7 +143,10 @@ function deliverOldest(world: WorldState, end: End, path: Path): void {
   arrive(world, end, end.peer, oldest, arrivalUs(path, world.nowUs));
 }
 
-/** The oldest segment gets through, the others follow its acknowledgement, together: after a long cut they are many thousands. */
+/**
+ * Delivers the oldest segment, and after its ACK all the others in one event, since a long partition queues
+ * thousands.
+ */
 function releaseSegments(world: WorldState, end: End, path: Path): void {
   const [oldest, ...others] = end.retransmission!.segments;
   end.retransmission = null;

@@ -1,11 +1,11 @@
-/** What a process sends and closes, and what arrives of it at the other end. */
+/** Sends and delivers TCP segments, and closes connections. */
 import { arrivalUs } from '../../../models/network/conditions.ts';
 import type { End, Segment } from '../../../models/network/connection.ts';
 import type { WorldState } from '../worldState.ts';
 import { answerWithReset, arrive, forget, forgetIfOver, type TransportListener } from './ends.ts';
 import { transmitDisturbed } from './retransmitting.ts';
 
-/** Sends a segment at `atUs`, behind what its end has sent before. */
+/** Sends a segment at `atUs`, after everything that this end has sent before. */
 export function transmit(world: WorldState, end: End, segment: Segment, atUs: number): void {
   if (end.held !== null) {
     end.held.push(segment);
@@ -40,7 +40,7 @@ function onEnded(world: WorldState, receiver: End, how: 'fin' | 'reset', listene
   listener.onClosed(receiver.process, receiver.id, how === 'fin' ? 'closed' : 'reset');
 }
 
-/** The process at this end closes, behind what it has sent. */
+/** Closes this end. The FIN follows any data that was already sent. */
 export function closeEnd(world: WorldState, end: End, atUs: number): void {
   const { connection } = end;
   end.open = false;
@@ -52,7 +52,10 @@ export function closeEnd(world: WorldState, end: End, atUs: number): void {
   forgetIfOver(world, connection);
 }
 
-/** The machine at this end loses power: nothing is sent. An attempt that nobody has accepted goes with its own machine only. */
+/**
+ * Drops this end without sending anything, because its machine lost power. An unaccepted connection attempt
+ * is removed only if the caller's machine lost power.
+ */
 export function vanishEnd(world: WorldState, end: End): void {
   const { connection } = end;
   if (connection.state === 'connecting' && connection.ends[1].process < 0) {

@@ -1,4 +1,7 @@
-/** What verbs do to a cluster, where it takes more than a call. Targets are names, with roles and boxes resolved. */
+/**
+ * Implements the timeline actions that need more than one call on the world. Targets are node names, with
+ * roles and host groups already resolved.
+ */
 
 import { type OperatorNotes, type OperatorState, operate, runCli } from '../../../models/client/operator.ts';
 import { type CliCall, type CliOrder, failedCall } from '../../../models/client/redisCli.ts';
@@ -20,7 +23,7 @@ import { currentMaster, processOf } from './roles.ts';
 import { addressFor, sitesOf } from './sites.ts';
 
 export type Names = readonly string[];
-/** A command as it reached a node. */
+/** A command that was sent to a node, with its reply. */
 export interface Sent {
   readonly atUs: number;
   readonly node: string;
@@ -45,8 +48,11 @@ export function eachMachine(cluster: Cluster, names: Names, act: (machine: numbe
   for (const machine of machinesOf(cluster, names)) act(machine);
 }
 
-/** The start script of a server asks who is master: it follows whom the Sentinels name. */
-function askSentinels(cluster: Cluster, name: string): void {
+/**
+ * Emulates a start script that asks the Sentinels for the current master and configures the server to
+ * replicate from it.
+ */
+function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
   const { deployment } = cluster.scenario;
   const node = deployment.redis.find((each) => each.name === name);
   if (node?.told !== 'by-sentinels') return;
@@ -61,15 +67,15 @@ function askSentinels(cluster: Cluster, name: string): void {
   disk.config = { ...(disk.config ?? node.config), replicaof };
 }
 
-/** After a power loss the command line is back as well. */
+/** Starts the nodes and their operators, since a power loss ends the operator's process too. */
 export function start(cluster: Cluster, names: Names): void {
   const { world, operators } = cluster;
-  for (const name of names) askSentinels(cluster, name);
+  for (const name of names) replicateFromCurrentMaster(cluster, name);
   eachProcess(cluster, names, (process) => world.start(process, names.length));
   for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
 }
 
-/** SIGTERM, and SIGKILL when the grace period is over (R-SHUT-5). */
+/** Sends SIGTERM, and SIGKILL when the grace period is over (R-SHUT-5). */
 export function stop(cluster: Cluster, names: Names): void {
   const { world, scenario, processByName } = cluster;
   const { redis, sentinels } = scenario.deployment;
@@ -91,7 +97,7 @@ export function rejoin(cluster: Cluster, names: Names): void {
   cluster.world.rejoin(machinesOf(cluster, names));
 }
 
-/** Every pair of machines of two groups, in one direction; all of them when there are no groups. */
+/** Returns every machine pair from the first group to the second, or all pairs if there are no groups. */
 function pathsBetween(cluster: Cluster, groups: Groups): [from: number, to: number][] {
   const all = cluster.world.plan.machines.map((_, index) => index);
   const [left, right] = groups.length === 0 ? [all, all] : groups.map((names) => machinesOf(cluster, names));
@@ -113,7 +119,7 @@ export function heal(cluster: Cluster, groups: Groups): void {
   }
 }
 
-/** Changes conditions in both directions; gives what brings the former ones back. */
+/** Changes the network conditions in both directions. Returns a function that restores the previous ones. */
 export function changeConditions(
   cluster: Cluster,
   groups: Groups,
@@ -134,7 +140,7 @@ export function changeConditions(
   };
 }
 
-/** `backup` counts the RDB files of each back from the newest. */
+/** Restores each node from one of its RDB files. `backup` counts back from the newest. */
 export function restore(cluster: Cluster, names: Names, backup: number): void {
   for (const name of names) restoreBackup(processOf(cluster, name).disk as RedisDisk, backup);
 }
@@ -145,11 +151,16 @@ export function setDisk(cluster: Cluster, names: Names, writable: boolean): void
   });
 }
 
-/** A machine is known by its name, and by its aliases. Each look-up fails after so long; null: it gives the address. */
+/**
+ * Makes lookups of the machines' hostnames and aliases fail after `failsAfterUs`. Null makes them resolve
+ * again.
+ */
 export function setNames(cluster: Cluster, names: Names, failsAfterUs: number | null): void {
   const { plan, state } = cluster.world;
   for (const { name, address } of machinesOf(cluster, names).map((machine) => state.machines[machine]!)) {
-    const aliases = [...plan.aliases].filter(([alias, of]) => of === address && !isNumeric(alias));
+    const aliases = [...plan.aliases].filter(
+      ([alias, aliasAddress]) => aliasAddress === address && !isNumeric(alias),
+    );
     for (const alias of [name, ...aliases.map(([text]) => text)]) {
       if (failsAfterUs === null) state.lostNames.delete(alias);
       else state.lostNames.set(alias, failsAfterUs);
@@ -157,17 +168,19 @@ export function setNames(cluster: Cluster, names: Names, failsAfterUs: number | 
   }
 }
 
-/** Types a command at each node's own command line; gives what looks up a node's reply. */
-export function command(cluster: Cluster, names: Names, words: Names): (name: string) => RespJson {
+/**
+ * Sends a command to each node from that node's own machine. Returns a function that looks up a node's reply.
+ */
+export function command(cluster: Cluster, names: Names, args: Names): (name: string) => RespJson {
   const { world, operators } = cluster;
-  const request = withAddress(parseRequest(words), world);
+  const request = withAddress(parseRequest(args), world);
   const jobs = new Map<string, number>();
   for (const name of names) {
-    const type = (state: OperatorState, host: Parameters<typeof operate>[1]) => {
+    const sendRequest = (state: OperatorState, host: Parameters<typeof operate>[1]) => {
       jobs.set(name, operate(state, host, [request]));
     };
     const operator = operators.get(name);
-    if (operator !== undefined) world.interact(operator, type);
+    if (operator !== undefined) world.interact(operator, sendRequest);
   }
   return (name) => {
     const operator = operators.get(name);
@@ -179,15 +192,15 @@ export function command(cluster: Cluster, names: Names, words: Names): (name: st
   };
 }
 
-/** Runs redis-cli at the command line of a node, or of the host. */
+/** Runs redis-cli on the machine of a node, or on the host. */
 export function redisCli(
   cluster: Cluster,
   at: string,
-  typed: CliInvocation,
+  invocation: CliInvocation,
 ): { call: CliCall; sent(): Sent[] } {
-  const order = orderOf(typed);
-  const call = callFrom(cluster, at, order);
-  const { host, port } = order;
+  const cliRequest = orderOf(invocation);
+  const call = callFrom(cluster, at, cliRequest);
+  const { host, port } = cliRequest;
   const node = nodeAt(cluster, { host, port }, at) ?? (isLoopback(host) ? at : host);
   return {
     call,
@@ -201,30 +214,38 @@ export function redisCli(
   };
 }
 
-function callFrom(cluster: Cluster, at: string, order: CliOrder): CliCall {
+function callFrom(cluster: Cluster, at: string, cliRequest: CliOrder): CliCall {
   const { world, operators } = cluster;
-  const operator = operators.get(at) ?? operators.get(nodeBehind(cluster, order) ?? '');
-  if (operator === undefined) return failedCall(order, isLoopback(order.host) ? 'refused' : 'unresolvable');
+  const operator = operators.get(at) ?? operators.get(nodeForHostCall(cluster, cliRequest) ?? '');
+  if (operator === undefined)
+    return failedCall(cliRequest, isLoopback(cliRequest.host) ? 'refused' : 'unresolvable');
   let call: CliCall | null = null;
   world.interact<OperatorState>(operator, (state, host) => {
-    call = runCli(state, host, order);
+    call = runCli(state, host, cliRequest);
   });
-  return call ?? failedCall(order, 'unreachable');
+  return call ?? failedCall(cliRequest, 'unreachable');
 }
 
 /**
- * Where no port is published the host has no machine in the simulation: it reaches containers by their addresses alone, as good as from
- * where they are.
+ * Returns the node on whose machine to run a redis-cli call from the host. Without published ports the host
+ * has no simulated machine. It can then reach containers only by IP address, which is equivalent to running
+ * the call on their machine.
  */
-function nodeBehind({ world, scenario, nameByAddress }: Cluster, { host }: CliOrder): string | undefined {
+function nodeForHostCall(
+  { world, scenario, nameByAddress }: Cluster,
+  { host }: CliOrder,
+): string | undefined {
   if (isLoopback(host) || (scenario.deployment.containers && !isNumeric(host))) return undefined;
   return nameByAddress.get(world.state.names.get(host) ?? host);
 }
 
-/** Of FAILOVER TO a node, the operator types the address: Redis compares it with those of its replicas and resolves no names (R-FO-1). */
+/**
+ * Replaces the hostname in `FAILOVER TO` with its address, because Redis compares it with its replicas'
+ * addresses without resolving it (R-FO-1).
+ */
 function withAddress(request: Request, { plan }: World): Request {
   if (request.kind !== 'FAILOVER' || request.to === null) return request;
   const { host, port } = request.to;
-  const named = plan.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
-  return named === undefined ? request : { ...request, to: { host: named, port } };
+  const address = plan.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
+  return address === undefined ? request : { ...request, to: { host: address, port } };
 }

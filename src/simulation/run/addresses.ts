@@ -1,31 +1,34 @@
-/** Which node is meant by an address and a port, as one of them sees it. */
+/** Resolves an address and port to a node, from the point of view of another node or client. */
 import { leadsBack } from '../../../models/network/address.ts';
 import type { Place } from '../../domain/deployment/whereabouts.ts';
 import type { Cluster } from './cluster.ts';
 
-/** The node that a host name or an address stands for, with this port, on the machine of the node or client `from`. */
+/**
+ * Returns the node that a hostname or address with this port leads to, as seen from the node or client
+ * `from`.
+ */
 export function nodeAt(cluster: Cluster, { host, port }: Place, from: string): string | undefined {
   const { world, nameByAddress } = cluster;
   const address = world.state.names.get(host) ?? host;
   if (world.plan.routes === undefined) return nameByAddress.get(address);
   const { programs } = world.plan;
-  const way = world.wayTo(address, port, programs[cluster.processByName.get(from)!]!.machine);
-  const there = programs.filter((program) => program.machine === way.machine && program.port > 0);
-  // Of a machine with one node only, any port means it.
-  const [only] = there.length === 1 && !leadsBack(address) ? there : [];
-  return (only ?? there.find((program) => program.port === way.port))?.name;
+  const route = world.wayTo(address, port, programs[cluster.processByName.get(from)!]!.machine);
+  const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
+  // If the machine has only one node, any port identifies that node.
+  const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];
+  return (only ?? servers.find((program) => program.port === route.port))?.name;
 }
 
-/** The same for what clients note, `address:port`, again and again. */
-export function notedIn(cluster: Cluster): (place: string, client: string) => string | undefined {
-  const known = new Map<string, string | undefined>();
-  return (place, client) => {
-    const key = cluster.world.plan.routes === undefined ? place : `${client} ${place}`;
-    if (!known.has(key)) {
-      const colon = place.lastIndexOf(':');
-      const [host, port] = [place.slice(0, colon), Number(place.slice(colon + 1))];
-      known.set(key, nodeAt(cluster, { host, port }, client));
+/** Returns a cached {@link nodeAt} for the `address:port` strings that clients record. */
+export function notedIn(cluster: Cluster): (endpoint: string, client: string) => string | undefined {
+  const cache = new Map<string, string | undefined>();
+  return (endpoint, client) => {
+    const key = cluster.world.plan.routes === undefined ? endpoint : `${client} ${endpoint}`;
+    if (!cache.has(key)) {
+      const colon = endpoint.lastIndexOf(':');
+      const [host, port] = [endpoint.slice(0, colon), Number(endpoint.slice(colon + 1))];
+      cache.set(key, nodeAt(cluster, { host, port }, client));
     }
-    return known.get(key);
+    return cache.get(key);
   };
 }

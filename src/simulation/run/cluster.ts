@@ -1,4 +1,4 @@
-/** From a scenario to a world: machines, addresses, processes and the state they start from. */
+/** Builds a world from a scenario: its machines, addresses, processes and their initial state. */
 
 import { clientBehaviour } from '../../../models/client/client.ts';
 import type { ApplicationSpec, Shares } from '../../../models/client/libraries/application.ts';
@@ -23,25 +23,25 @@ import { memoize } from '../../util/memoize.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
 import { hostFor, type Sites, sitesOf } from './sites.ts';
 
-/** How a run is simulated; the results must not depend on it. */
+/** Options for how a run is simulated. They must not affect the results. */
 export interface SimulationMode {
-  /** Every timer tick is an event of its own, as in the real programs. */
+  /** True to simulate every timer tick as the real programs do, instead of skipping idle ticks. */
   readonly literalTicks: boolean;
-  /** Keeps what processes write into their logs. */
+  /** Collects the logs of all processes. */
   readonly keepsLogs?: true;
-  /** Lets somebody listen to each client. */
+  /** Wraps each client's program, for example to trace its traffic. */
   readonly overhear?: (client: Program) => Program;
 }
 
-/** A world with what a run needs to know about it. */
+/** A world, with its scenario and lookup tables for its nodes. */
 export interface Cluster {
   readonly world: World;
   readonly scenario: Scenario;
-  /** Node or client name → process. */
+  /** Node or client name → process index. */
   readonly processByName: ReadonlyMap<string, number>;
-  /** Node name → the process of the operator at its command line. */
+  /** Node name → index of the operator process, which sends commands from that node's machine. */
   readonly operators: ReadonlyMap<string, number>;
-  /** Numeric address → node name. */
+  /** IP address → node name. */
   readonly nameByAddress: ReadonlyMap<string, string>;
 }
 
@@ -57,10 +57,10 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     dataset: scenario.dataset,
     literalCron: mode.literalTicks,
   };
-  return program(node.name, machine, node.config.port, redisBehaviour, spec, DEFAULT_MACHINE);
+  return createProgram(node.name, machine, node.config.port, redisBehaviour, spec, DEFAULT_MACHINE);
 }
 
-/** What each Sentinel is started with, by its name. */
+/** Returns the start-up parameters of each Sentinel, by name. */
 const sentinelSpecsOf = memoize((scenario: Scenario): ReadonlyMap<string, SentinelSpec> => {
   const { machines, aliases } = sitesOf(scenario);
   const addressOf = new Map([...machines.map(({ name, address }) => [name, address] as const), ...aliases]);
@@ -81,10 +81,10 @@ function sentinelProgram(
   { literalTicks }: SimulationMode,
 ): Program {
   const spec: SentinelSpec = { ...sentinelSpecsOf(scenario).get(name)!, literalTicks };
-  return program(name, machine, config.port, sentinelBehaviour, spec, DEFAULT_MACHINE);
+  return createProgram(name, machine, config.port, sentinelBehaviour, spec, DEFAULT_MACHINE);
 }
 
-function program(
+function createProgram(
   name: string,
   machine: number,
   port: number,
@@ -95,8 +95,13 @@ function program(
   return { name, machine, port, behaviour, spec, bootUs, killTeardownUs };
 }
 
-/** What a client does besides, or instead of, writing keys of its own, and how often. */
-function workOf({ task = SET, writeUs, readsUs, library }: ClientPlan): Pick<ClientSpec, 'task' | 'writeUs'> {
+/** Returns a client's task and the interval between its requests. */
+function workloadOf({
+  task = SET,
+  writeUs,
+  readsUs,
+  library,
+}: ClientPlan): Pick<ClientSpec, 'task' | 'writeUs'> {
   if (wantedBy(task) !== null) return { task, writeUs: RETRY_US };
   return library !== undefined && readsUs !== null ? { task: READ, writeUs: readsUs } : { task, writeUs };
 }
@@ -105,54 +110,57 @@ function clientSpec(
   plan: ClientPlan,
   name: string,
   scenario: Scenario,
-  sites: Sites,
+  layout: Sites,
   seed: number,
 ): ClientSpec | null {
   const { redis, sentinels } = scenario.deployment;
-  const { task, writeUs } = workOf(plan);
+  const { task, writeUs } = workloadOf(plan);
   if (writeUs === null && plan.readsUs === null) return null;
-  const asked =
+  const sentinelsToAsk =
     plan.discover === null ? [] : plan.discover === 'sentinel' ? sentinels : namedSentinels(plan, sentinels);
   const direct = redis.find((node) => node.name === plan.connect);
   return {
     name,
     task,
     masterName: plan.master ?? sentinels[0]?.config.masters[0]?.name ?? 'mymaster',
-    sentinels: asked.map(({ name, config }) => ({
-      host: sentinelFor(plan, name, scenario, sites),
+    sentinels: sentinelsToAsk.map(({ name, config }) => ({
+      host: sentinelHostFor(plan, name, scenario, layout),
       port: config.port,
       ...askerAt(config),
     })),
     direct:
       direct === undefined
         ? null
-        : { host: hostFor(plan.name, direct.name, sites), port: direct.config.port },
+        : { host: hostFor(plan.name, direct.name, layout), port: direct.config.port },
     rediscover: plan.rediscover,
     writeUs,
     timeoutUs: plan.timeoutUs,
     subscribe: plan.subscribe,
     user: plan.user,
     password: plan.password,
-    firstWriteUs: firstWithin(writeUs ?? 1, `${name}/start`, seed),
+    firstWriteUs: randomPhaseUs(writeUs ?? 1, `${name}/start`, seed),
     reads:
       plan.readsUs === null
         ? null
-        : { everyUs: plan.readsUs, firstUs: firstWithin(plan.readsUs, `${name}/first-read`, seed) },
+        : { everyUs: plan.readsUs, firstUs: randomPhaseUs(plan.readsUs, `${name}/first-read`, seed) },
   };
 }
 
 /**
- * Libraries know containers by name, and others by address, as Sentinels tell it: one that has a name besides is asked twice by ioredis and
- * node-redis.
+ * Returns the host under which a client knows a Sentinel. Libraries get an IP address, as the Sentinels
+ * report it, unless the run needs hostnames (containers or DNS faults). ioredis and node-redis would
+ * otherwise ask the same Sentinel twice, by name and by address.
  */
-function sentinelFor(plan: ClientPlan, node: string, scenario: Scenario, sites: Sites): string {
+function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, layout: Sites): string {
   const { deployment, timeline } = scenario;
   const byName = deployment.containers || timeline.some(({ verb }) => verb.do === 'names');
-  if (plan.library === undefined || byName) return hostFor(plan.name, node, sites);
-  return sites.machines[sites.machineOf.get(node)!]!.address;
+  if (plan.library === undefined || byName) return hostFor(plan.name, node, layout);
+  return layout.machines[layout.machineOf.get(node)!]!.address;
 }
 
-/** A client that writes through a library gets what the plain one gets, and the library. */
+/**
+ * Returns the parameters of a client that uses a library: those of the built-in client, plus the library's.
+ */
 function applicationSpec(
   spec: ClientSpec,
   { like, options }: LibraryPlan,
@@ -180,16 +188,16 @@ function applicationSpec(
 function clientProgram({ library, busy }: ClientPlan, spec: ClientSpec, machine: number): Program {
   const times = { bootUs: NO_BOOT_TIME, killTeardownUs: DEFAULT_MACHINE.killTeardownUs };
   return library === undefined
-    ? program(spec.name, machine, 0, clientBehaviour, spec, times)
-    : program(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library, busy), times);
+    ? createProgram(spec.name, machine, 0, clientBehaviour, spec, times)
+    : createProgram(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library, busy), times);
 }
 
-/** Each connection of a pool is served by a process of its own, the first under the client's name. */
+/** Returns the process names of a client, one per connection. The first is the client's own name. */
 export const processesOf = memoize(({ name, connections = 1 }: ClientPlan): readonly string[] =>
-  Array.from({ length: connections }, (_, place) => (place === 0 ? name : `${name}/${place + 1}`)),
+  Array.from({ length: connections }, (_, index) => (index === 0 ? name : `${name}/${index + 1}`)),
 );
 
-function firstWithin(periodUs: number, concern: string, seed: number): number {
+function randomPhaseUs(periodUs: number, concern: string, seed: number): number {
   return below(bitsOf(seed, concern), periodUs);
 }
 
@@ -198,10 +206,10 @@ function namedSentinels(plan: ClientPlan, sentinels: readonly SentinelNode[]): r
   return names.flatMap((name) => sentinels.filter((sentinel) => sentinel.name === name));
 }
 
-/** Builds the world of a scenario; nothing has started yet. */
+/** Builds the world of a scenario, with all processes still down. */
 export function createCluster(scenario: Scenario, seed: number, mode: SimulationMode): Cluster {
-  const sites = sitesOf(scenario);
-  const { machineOf, machines, aliases, routes } = sites;
+  const layout = sitesOf(scenario);
+  const { machineOf, machines, aliases, routes } = layout;
   const { redis, sentinels } = scenario.deployment;
   const programs: Program[] = [
     ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
@@ -209,13 +217,13 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   ];
   for (const client of scenario.clients) {
     for (const name of processesOf(client)) {
-      const spec = clientSpec(client, name, scenario, sites, seed);
+      const spec = clientSpec(client, name, scenario, layout, seed);
       if (spec === null) continue;
       const own = clientProgram(client, spec, machineOf.get(client.name)!);
       programs.push(mode.overhear?.(own) ?? own);
     }
   }
-  const operators = addOperators(programs, scenario, sites);
+  const operators = addOperators(programs, scenario, layout);
   const world = new World({
     seed,
     machines,
@@ -242,8 +250,8 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
 }
 
 /**
- * Commands of the timeline are typed at the node itself, so that a cut-off node can still be reached; redis-cli also at the host, where
- * it has a machine.
+ * Adds an operator process on each node's machine, so that timeline commands also reach a partitioned node.
+ * If the host has a machine, it gets an operator too, for redis-cli.
  */
 function addOperators(
   programs: Program[],
@@ -267,7 +275,7 @@ function addOperators(
 
 function operatorProgram(at: string, machine: number, spec: OperatorSpec): Program {
   const times = { bootUs: NO_BOOT_TIME, killTeardownUs: NO_BOOT_TIME };
-  return program(`operator@${at}`, machine, 0, operatorBehaviour, spec, times);
+  return createProgram(`operator@${at}`, machine, 0, operatorBehaviour, spec, times);
 }
 
 function applyOverrides({ scenario, world, processByName }: Cluster): void {

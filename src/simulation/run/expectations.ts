@@ -1,4 +1,4 @@
-/** Judges what a scenario expects of its run. */
+/** Evaluates a scenario's expectations against its run result. */
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type {
@@ -12,17 +12,17 @@ import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics
 import { downtimeMs } from '../../domain/metrics/outage.ts';
 import type { Expectation, Moment } from '../../domain/scenario/scenario.ts';
 
-type Judged = Pick<RunDocument, 'events' | 'actions' | 'failovers' | 'clients' | 'final'>;
+type EvaluatedRun = Pick<RunDocument, 'events' | 'actions' | 'failovers' | 'clients' | 'final'>;
 type Verdict = Omit<RunExpectation, 'expect'>;
 
-export function judgeExpectations(expectations: readonly Expectation[], run: Judged): RunExpectation[] {
-  return expectations.map((expectation) => ({ expect: expectation.text, ...judge(expectation, run) }));
+export function judgeExpectations(expectations: readonly Expectation[], run: EvaluatedRun): RunExpectation[] {
+  return expectations.map((expectation) => ({ expect: expectation.text, ...evaluate(expectation, run) }));
 }
 
-function judge(expectation: Expectation, run: Judged): Verdict {
+function evaluate(expectation: Expectation, run: EvaluatedRun): Verdict {
   switch (expectation.kind) {
     case 'failover':
-      return judgeFailover(expectation.happens, expectation.withinUs, run);
+      return evaluateFailover(expectation.happens, expectation.withinUs, run);
     case 'failovers': {
       const completed = promotionsOf(run).length;
       const held = isWithin(completed, expectation.atLeast, expectation.atMost);
@@ -36,9 +36,9 @@ function judge(expectation: Expectation, run: Judged): Verdict {
       return { held: isWithin(lost, expectation.atLeast, expectation.atMost), observed: String(lost) };
     }
     case 'downtime':
-      return judgeSpan(downtimeMs(clientsOf(run, expectation.client)), expectation);
+      return evaluateDuration(downtimeMs(clientsOf(run, expectation.client)), expectation);
     case 'refused':
-      return judgeRefused(expectation, run);
+      return evaluateRefused(expectation, run);
     case 'keys': {
       const view = run.final.find(({ node }) => node === expectation.node);
       if (view === undefined || !('keys' in view)) return { held: false, observed: 'not running' };
@@ -50,16 +50,17 @@ function judge(expectation: Expectation, run: Judged): Verdict {
       return { held: master === expectation.node, observed: master ?? 'none' };
     }
     case 'event': {
-      const [seen] = occurrences(expectation, run);
-      const observed = seen === undefined ? 'never' : `at ${seconds(seen.t)} on ${seen.node}`;
-      return { held: (seen !== undefined) === expectation.happens, observed };
+      const [firstMatch] = occurrences(expectation, run);
+      const observed =
+        firstMatch === undefined ? 'never' : `at ${seconds(firstMatch.t)} on ${firstMatch.node}`;
+      return { held: (firstMatch !== undefined) === expectation.happens, observed };
     }
     case 'elapsed':
-      return judgeElapsed(expectation, run);
+      return evaluateElapsed(expectation, run);
   }
 }
 
-function clientsOf(run: Judged, name: string | null): readonly RunClient[] {
+function clientsOf(run: EvaluatedRun, name: string | null): readonly RunClient[] {
   return name === null ? run.clients : run.clients.filter((client) => client.name === name);
 }
 
@@ -68,47 +69,50 @@ interface SpanBounds {
   readonly atMostUs: number | null;
 }
 
-function judgeSpan(ms: number, { atLeastUs, atMostUs }: SpanBounds): Verdict {
+function evaluateDuration(ms: number, { atLeastUs, atMostUs }: SpanBounds): Verdict {
   return { held: isWithin(ms * 1000, atLeastUs, atMostUs), observed: seconds(ms) };
 }
 
-function judgeRefused(expectation: Expectation & { kind: 'refused' }, run: Judged): Verdict {
+function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: EvaluatedRun): Verdict {
   const spans = clientsOf(run, expectation.client).flatMap(({ refusedAt }) => {
     const at = lookUp(refusedAt, expectation.refusal);
     return at === undefined ? [] : [at[1] - at[0]];
   });
-  // Without a refusal only an upper bound is kept.
+  // Without any refusal, the expectation passes only if it has an upper bound and no lower bound.
   if (spans.length === 0)
     return { held: expectation.atMostUs !== null && expectation.atLeastUs === null, observed: 'never' };
-  return judgeSpan(Math.max(...spans), expectation);
+  return evaluateDuration(Math.max(...spans), expectation);
 }
 
-/** The events of a moment, in order. */
-function occurrences({ event, node, message }: Moment, run: Judged): RunEvent[] {
+/** Returns the events that match an event reference, in order. */
+function occurrences({ event, node, message }: Moment, run: EvaluatedRun): RunEvent[] {
   return run.events.filter(
     (candidate) =>
       candidate.event === event &&
-      (node === null || isOn(candidate.node, node, run)) &&
+      (node === null || matchesNode(candidate.node, node, run)) &&
       (message === null || candidate.message.startsWith(message)),
   );
 }
 
-function isOn(node: string, wanted: string, run: Judged): boolean {
+function matchesNode(node: string, wanted: string, run: EvaluatedRun): boolean {
   if (!wanted.startsWith('@')) return node === wanted;
   const leader = promotionsOf(run)[0]?.leader;
   return leader !== undefined && (node === leader) === (wanted === '@leader');
 }
 
-function judgeElapsed({ from, to, ...bounds }: Expectation & { kind: 'elapsed' }, run: Judged): Verdict {
+function evaluateElapsed(
+  { from, to, ...bounds }: Expectation & { kind: 'elapsed' },
+  run: EvaluatedRun,
+): Verdict {
   const [first] = occurrences(from, run);
   if (first === undefined) return { held: false, observed: `never ${from.event}` };
   const after = run.events.indexOf(first);
   const next = occurrences(to, run).find((event) => event !== first && run.events.indexOf(event) > after);
   if (next === undefined) return { held: false, observed: `no ${to.event} after ${seconds(first.t)}` };
-  return judgeSpan(next.t - first.t, bounds);
+  return evaluateDuration(next.t - first.t, bounds);
 }
 
-function judgeFailover(happens: boolean, withinUs: number | null, run: Judged): Verdict {
+function evaluateFailover(happens: boolean, withinUs: number | null, run: EvaluatedRun): Verdict {
   const [completed] = promotionsOf(run);
   if (completed === undefined) {
     const attempt = run.failovers[0];

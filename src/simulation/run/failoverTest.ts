@@ -1,4 +1,4 @@
-/** The built-in failover test of a deployment: each master in turn crashes, and is started again. */
+/** The built-in failover test of a deployment: each master in turn crashes and is started again. */
 import { applicationAt } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
@@ -12,34 +12,37 @@ import type { MasterVerdict } from './steps.ts';
 
 const WRITE_US = 100_000;
 
-/** An application that asks the Sentinels for this master, and logs in as the server wants. */
-function application({ redis }: Deployment, { group, client }: MasterPlan, place: number): ClientPlan {
+/**
+ * Returns the test's client for one master. It discovers the master through the Sentinels and has the
+ * credentials that the server requires.
+ */
+function testClient({ redis }: Deployment, { group, client }: MasterPlan, index: number): ClientPlan {
   const server = redis.find(({ name }) => name === group.master)!;
   return {
     ...DEFAULT_CLIENT,
     name: client,
-    ...(place === 0 ? {} : { master: group.name }),
-    // Nobody can be asked.
+    ...(index === 0 ? {} : { master: group.name }),
+    // Without Sentinels the client connects directly.
     ...(group.sentinels.length === 0 ? { discover: null, connect: group.master } : {}),
     writeUs: WRITE_US,
     ...applicationAt(server.config),
   };
 }
 
-/** The scenario that the test plays on a deployment. */
+/** Returns the scenario of the built-in failover test for a deployment. */
 export function failoverTest(deployment: Deployment): Scenario {
   const plans = plansOf(deployment);
-  const who = plans.length > 1 ? 'each master in turn' : 'the master';
-  const away = [...new Set(plans.map(({ crashAt, backAt }) => setting(backAt - crashAt)))];
+  const subject = plans.length > 1 ? 'each master in turn' : 'the master';
+  const downtimes = [...new Set(plans.map(({ crashAt, backAt }) => setting(backAt - crashAt)))];
   return {
     name: deployment.name,
-    about: `the built-in failover test: ${who} crashes and is started again ${away.join(' or ')} later`,
+    about: `the built-in failover test: ${subject} crashes and is started again ${downtimes.join(' or ')} later`,
     deployment,
     network: { overrides: [] },
     dataset: { keys: 0, valueBytes: 0 },
     settleUs: DEFAULT_SETTLE_US,
     durationUs: 1000 * (plans.at(-1)?.endAt ?? 0),
-    clients: plans.map((plan, place) => application(deployment, plan, place)),
+    clients: plans.map((plan, index) => testClient(deployment, plan, index)),
     timeline: plans.flatMap(({ group, crashAt, backAt }) => [
       { atUs: 1000 * crashAt, verb: { do: 'kill', target: [group.master] } },
       { atUs: 1000 * backAt, verb: { do: 'start', target: [group.master] } },
@@ -48,12 +51,15 @@ export function failoverTest(deployment: Deployment): Scenario {
   };
 }
 
-/** Where the name of the service is taken by the client of the test. */
+/** Returns the client name for a pinned service whose own name is already used by the test's client. */
 export function pinnedName(service: string): string {
   return `${service}-alone`;
 }
 
-/** Applications of the deployment that ask no Sentinel write to the one server that they know. */
+/**
+ * Returns clients for the deployment's applications that use no Sentinel and always write to one fixed
+ * server.
+ */
 export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
   const { redis, pinned = [] } = deployment;
   return pinned.flatMap(({ service, node }) => {
@@ -71,15 +77,15 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
   });
 }
 
-/** Looks at a play of the test while it runs, and judges it. */
+/** Observes a simulation of the built-in failover test and evaluates its steps. */
 export class FailoverTest {
   readonly #tests: readonly MasterTest[];
 
-  constructor(stage: SimulationContext) {
-    this.#tests = plansOf(stage.cluster.scenario.deployment).map((plan) => new MasterTest(stage, plan));
+  constructor(context: SimulationContext) {
+    this.#tests = plansOf(context.cluster.scenario.deployment).map((plan) => new MasterTest(context, plan));
   }
 
-  /** One for each master, once the run is over. */
+  /** Returns one verdict per master. Call it after the run has ended. */
   verdicts(run: RunDocument): MasterVerdict[] {
     return this.#tests.map((test) => test.verdict(run));
   }

@@ -1,4 +1,4 @@
-/** Every node's own view of the cluster at an instant. */
+/** Returns every node's own view of the cluster at the current instant. */
 
 import type { RedisState } from '../../../models/redis/index.ts';
 import { type RedisView, redisView } from '../../../models/redis/index.ts';
@@ -13,13 +13,13 @@ export function finalViews(cluster: Cluster): FinalView[] {
   return [...redis, ...sentinels].flatMap(({ name }) => viewsOf(cluster, name));
 }
 
-/** A Sentinel has a view for each of its masters. */
+/** Returns the views of one node. A Sentinel has one for each monitored master. */
 export function viewsOf(cluster: Cluster, name: string): FinalView[] {
   const isServer = cluster.scenario.deployment.redis.some((node) => node.name === name);
-  return isServer ? [redisFinal(cluster, name)] : sentinelFinal(cluster, name);
+  return isServer ? [serverViewOf(cluster, name)] : sentinelViewsOf(cluster, name);
 }
 
-function redisFinal(cluster: Cluster, name: string): FinalView {
+function serverViewOf(cluster: Cluster, name: string): FinalView {
   const process = processOf(cluster, name);
   if (process.status !== 'running') return { node: name, down: true };
   const view = redisView(process.state as RedisState);
@@ -39,7 +39,7 @@ function masterOf(cluster: Cluster, name: string, { masterHost, masterPort }: Re
   return nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost;
 }
 
-function sentinelFinal(cluster: Cluster, name: string): FinalView[] {
+function sentinelViewsOf(cluster: Cluster, name: string): FinalView[] {
   const process = processOf(cluster, name);
   if (process.status !== 'running') return [{ node: name, down: true }];
   return sentinelViews(process.state as SentinelState).map((view) => ({

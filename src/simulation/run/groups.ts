@@ -1,28 +1,32 @@
-/** Which servers and Sentinels of a deployment belong together: a master, whoever follows it, whoever watches it. */
+/** Derives the replication topology of a deployment: which servers and Sentinels belong to which master. */
+/** A master, its replicas and the Sentinels that monitor it. */
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { nodeAt, type Place } from '../../domain/deployment/whereabouts.ts';
 import { memoize } from '../../util/memoize.ts';
 
 export interface Group {
-  /** As its Sentinels call it. */
+  /** The master name in the Sentinels' configuration. */
   readonly name: string;
-  /** The server that is its master at first. */
+  /** The server that is the initial master. */
   readonly master: string;
-  /** All its servers, in the order of the deployment. */
+  /** All servers of the group, in deployment order. */
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];
-  /** The greatest of its Sentinels' settings. */
+  /** The largest down-after-milliseconds among the group's Sentinels. */
   readonly downAfterMs: number;
 }
 
-/** The server that a host and a port of a configuration mean. */
-function serverAt(deployment: Deployment, place: Place, from: string): string | undefined {
+/** Returns the server that a host and port in the configuration of node `from` lead to. */
+function serverAt(deployment: Deployment, endpoint: Place, from: string): string | undefined {
   const { redis, sentinels } = deployment;
-  const name = nodeAt(place, from, [...redis, ...sentinels], deployment);
+  const name = nodeAt(endpoint, from, [...redis, ...sentinels], deployment);
   return redis.find((node) => node.name === name)?.name;
 }
 
-/** Server → the master of the Sentinel that was told that it is a replica, and soon makes it one. */
+/**
+ * Maps each server in a `known-replica` line to that line's master. The Sentinel soon makes the server a
+ * replica of that master.
+ */
 function mastersByKnownReplica(deployment: Deployment): ReadonlyMap<string | undefined, string | undefined> {
   return new Map(
     deployment.sentinels.flatMap(({ name: from, config }) =>
@@ -36,25 +40,25 @@ function mastersByKnownReplica(deployment: Deployment): ReadonlyMap<string | und
   );
 }
 
-/** Server → the server at the end of its chain of masters. */
+/** Maps each server to the server at the top of its replication chain. */
 export const rootsOf = memoize((deployment: Deployment): ReadonlyMap<string, string> => {
   const known = mastersByKnownReplica(deployment);
-  const above = new Map(
+  const upstream = new Map(
     deployment.redis.map(({ name, config }) => [
       name,
       config.replicaof === null ? known.get(name) : serverAt(deployment, config.replicaof, name),
     ]),
   );
   return new Map(
-    [...above.keys()].map((name) => {
+    [...upstream.keys()].map((name) => {
       let root = name;
-      for (let steps = 0; steps < above.size; steps++) root = above.get(root) ?? root;
+      for (let steps = 0; steps < upstream.size; steps++) root = upstream.get(root) ?? root;
       return [name, root];
     }),
   );
 });
 
-/** Whoever follows nobody, and is not told to. */
+/** Returns the servers that have no `replicaof` and that no Sentinel knows as a replica. */
 export function mastersOf(deployment: Deployment): readonly string[] {
   const roots = rootsOf(deployment);
   return deployment.redis
@@ -62,25 +66,27 @@ export function mastersOf(deployment: Deployment): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** Servers that look for a master where none is. */
+/** Returns the replicas whose `replicaof` leads to no server. */
 export function astrayOf(deployment: Deployment): readonly RedisNode[] {
   const roots = rootsOf(deployment);
   return deployment.redis.filter(({ name, config }) => config.replicaof !== null && roots.get(name) === name);
 }
 
-/** In the order of the `sentinel monitor` lines. Servers that nobody watches are in none. */
+/**
+ * Returns the groups in the order of the `sentinel monitor` lines. Unmonitored servers belong to no group.
+ */
 export const groupsOf = memoize((deployment: Deployment): readonly Group[] => {
   const { redis, sentinels } = deployment;
   const roots = rootsOf(deployment);
-  // Who is not found where the Sentinels look is still the one that they mean.
-  const meant = redis.find(({ config }) => config.replicaof === null) ?? redis[0]!;
+  // If the monitored address leads to no server, assume that the first master was intended.
+  const fallbackMaster = redis.find(({ config }) => config.replicaof === null) ?? redis[0]!;
   const groups: Group[] = [];
   const lines = sentinels.flatMap(({ name: from, config }) =>
     config.masters.map((master) => ({ ...master, from })),
   );
-  for (const { name, from, ...place } of lines) {
+  for (const { name, from, ...endpoint } of lines) {
     if (groups.some((group) => group.name === name)) continue;
-    const master = serverAt(deployment, place, from) ?? meant.name;
+    const master = serverAt(deployment, endpoint, from) ?? fallbackMaster.name;
     const root = roots.get(master);
     const records = sentinels.flatMap(({ config }) => config.masters.filter((each) => each.name === name));
     groups.push({
@@ -96,30 +102,33 @@ export const groupsOf = memoize((deployment: Deployment): readonly Group[] => {
   return groups;
 });
 
-/** Names by which Sentinels mean masters that have nothing to do with each other: who asks for one gets any of them. */
+/**
+ * Returns the master names that different Sentinels use for unrelated masters, so that a client may be sent
+ * to any of them.
+ */
 const ambiguousNames = memoize((deployment: Deployment): ReadonlySet<string> => {
   const roots = rootsOf(deployment);
-  const meant = new Map<string, string>();
+  const rootByName = new Map<string, string>();
   const ambiguous = new Set<string>();
   for (const { name: from, config } of deployment.sentinels) {
     for (const master of config.masters) {
       const root = roots.get(serverAt(deployment, master, from) ?? '');
       if (root === undefined) continue;
-      if ((meant.get(master.name) ?? root) !== root) ambiguous.add(master.name);
-      meant.set(master.name, root);
+      if ((rootByName.get(master.name) ?? root) !== root) ambiguous.add(master.name);
+      rootByName.set(master.name, root);
     }
   }
   return ambiguous;
 });
 
-export function isAmbiguous(deployment: Deployment, called?: string): boolean {
-  const name = called ?? groupsOf(deployment)[0]?.name;
+export function isAmbiguous(deployment: Deployment, masterName?: string): boolean {
+  const name = masterName ?? groupsOf(deployment)[0]?.name;
   return name !== undefined && ambiguousNames(deployment).has(name);
 }
 
-/** The server that is the first master at first, or the master that Sentinels call so. */
-export function firstMaster(deployment: Deployment, called?: string): string {
+/** Returns the initial master of the group with this master name, or of the first group. */
+export function firstMaster(deployment: Deployment, masterName?: string): string {
   const groups = groupsOf(deployment);
-  const group = groups.find(({ name }) => name === (called ?? name));
+  const group = groups.find(({ name }) => name === (masterName ?? name));
   return group?.master ?? mastersOf(deployment)[0] ?? deployment.redis[0]!.name;
 }

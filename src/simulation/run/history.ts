@@ -1,4 +1,4 @@
-/** What the losses of a simulated run are judged by. */
+/** Collects the facts that are needed to classify the lost writes of a simulated run. */
 import type { History } from '../../domain/document/lostWrites.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
@@ -14,13 +14,14 @@ export function historyOf(
 ): History {
   const groups = groupOf(cluster);
   const servers = [...groups.keys()].filter((name) => groups.get(name) === groups.get(master));
-  // Who is promoted elsewhere has nothing to do with it.
-  const own = servers.length === groups.size ? events : events.filter((event) => concerns(event, servers));
+  // Ignore promotions in other master groups.
+  const groupEvents =
+    servers.length === groups.size ? events : events.filter((event) => concerns(event, servers));
   const evicted = runningRedis(cluster)
     .map(({ state }) => state.evicted)
     .filter((keys) => keys.size > 0);
   const isEvicted = (key: string) => evicted.some((keys) => keys.has(key));
-  return { events: own, actions, zeroUs, nodeNoted: notedIn(cluster), isEvicted, servers, master };
+  return { events: groupEvents, actions, zeroUs, nodeNoted: notedIn(cluster), isEvicted, servers, master };
 }
 
 function concerns({ node, message }: RunEvent, servers: readonly string[]): boolean {

@@ -1,28 +1,32 @@
-/** When the entries of a timeline take effect. */
+/** Computes when timeline entries take effect. */
 import { bitsOf, type Range, within } from '../../../models/random.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 
-/** A command line starts, connects and authenticates first; recorded commands arrive 0.3 to 3 ms after they are given. */
-const COMMAND_LATENESS_US: Range = { min: 300, max: 2_700 };
+/**
+ * redis-cli must start, connect and authenticate first. In the recordings, commands arrive 0.3 to 3 ms after
+ * they are issued.
+ */
+const COMMAND_DELAY_US: Range = { min: 300, max: 2_700 };
 
 /**
- * How much later than its `at` each entry takes effect: a command by its lateness, counted from the command before it when that
- * is still under way; other entries only when they would overtake a command.
+ * Returns each entry's delay after its `at` time, in microseconds. A command gets a random delay, counted
+ * from the previous command if that is still pending. Other entries are delayed only so that they do not
+ * overtake a command.
  */
 export function latenessOf(
   timeline: readonly TimelineEntry[],
   seed: number,
 ): ReadonlyMap<TimelineEntry, number> {
-  const lateness = new Map<TimelineEntry, number>();
+  const delays = new Map<TimelineEntry, number>();
   let lastCommandUs = Number.NEGATIVE_INFINITY;
   for (const entry of [...timeline].sort((a, b) => a.atUs - b.atUs)) {
     const { atUs, verb } = entry;
     let effectUs = Math.max(atUs, lastCommandUs);
     if (verb.do === 'command' || verb.do === 'redis-cli') {
-      effectUs += within(bitsOf(seed, `command/${atUs}/${verb.target}`), COMMAND_LATENESS_US);
+      effectUs += within(bitsOf(seed, `command/${atUs}/${verb.target}`), COMMAND_DELAY_US);
       lastCommandUs = effectUs;
     }
-    lateness.set(entry, effectUs - atUs);
+    delays.set(entry, effectUs - atUs);
   }
-  return lateness;
+  return delays;
 }

@@ -1,4 +1,4 @@
-/** What a run says. */
+/** Builds the run result of a simulation. */
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { measureClient } from '../../domain/document/clients.ts';
@@ -18,26 +18,26 @@ import { processOf } from './roles.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The run document of a play up to now, each part worked out when it is first read. */
+/** The run result of a simulation up to now. Each part is computed when it is first read. */
 export class LazyDocument implements RunDocument {
   readonly schema = 'sentinelsim/run/1';
   readonly source = `sentinelsim ${VERSION}`;
-  readonly #stage: SimulationContext;
+  readonly #context: SimulationContext;
   readonly #timeline: Timeline;
-  #told: ReturnType<typeof toRunEvents> | null = null;
+  #convertedEvents: ReturnType<typeof toRunEvents> | null = null;
   #startUp: readonly RunEvent[] | null = null;
   #actions: RunAction[] | null = null;
   #failovers: RunDocument['failovers'] | null = null;
   #clients: RunClient[] | null = null;
   #final: RunDocument['final'] | null = null;
 
-  constructor(stage: SimulationContext, timeline: Timeline) {
-    this.#stage = stage;
+  constructor(context: SimulationContext, timeline: Timeline) {
+    this.#context = context;
     this.#timeline = timeline;
   }
 
   get #scenario(): Scenario {
-    return this.#stage.cluster.scenario;
+    return this.#context.cluster.scenario;
   }
 
   get scenario(): string {
@@ -49,18 +49,18 @@ export class LazyDocument implements RunDocument {
   }
 
   get seed(): number {
-    return this.#stage.seed;
+    return this.#context.seed;
   }
 
   get durationMs(): number {
-    const { cluster, zeroUs } = this.#stage;
+    const { cluster, zeroUs } = this.#context;
     return (cluster.world.nowUs - zeroUs) / 1000;
   }
 
   get #allEvents(): ReturnType<typeof toRunEvents> {
-    const { cluster, recorder, zeroUs } = this.#stage;
-    this.#told ??= toRunEvents(recorder.announcements, namingOf(cluster), zeroUs);
-    return this.#told;
+    const { cluster, recorder, zeroUs } = this.#context;
+    this.#convertedEvents ??= toRunEvents(recorder.announcements, namingOf(cluster), zeroUs);
+    return this.#convertedEvents;
   }
 
   get startUp(): readonly RunEvent[] {
@@ -86,12 +86,12 @@ export class LazyDocument implements RunDocument {
   }
 
   get clients(): readonly RunClient[] {
-    this.#clients ??= measureClients(this.#stage, this);
+    this.#clients ??= measureClients(this.#context, this);
     return this.#clients;
   }
 
   get final(): RunDocument['final'] {
-    this.#final ??= finalViews(this.#stage.cluster);
+    this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
   }
 
@@ -103,7 +103,7 @@ export class LazyDocument implements RunDocument {
     return unmodelledOf(this.#scenario);
   }
 
-  /** All of it, as plain data. */
+  /** Computes all parts and returns them as plain data. */
   toPlain(): RunDocument {
     return {
       schema: this.schema,
@@ -124,41 +124,44 @@ export class LazyDocument implements RunDocument {
   }
 }
 
-const recurringIn = memoize((_: Scenario) => new Map<string, string>());
+const messageCacheOf = memoize((_: Scenario) => new Map<string, string>());
 
-/** Sentinels that announce host names call a master by the one that they were given. */
-function haveOtherNames({ aliases, sentinels }: Deployment): boolean {
+/**
+ * True if a Sentinel monitors a master under an alias. With announce-hostnames, that alias appears in its
+ * messages.
+ */
+function monitorsByAlias({ aliases, sentinels }: Deployment): boolean {
   return sentinels.some(({ config }) => config.masters.some(({ host }) => aliases.has(host)));
 }
 
-/** Everything that appears in messages as an address or an id, with the name of its node. */
+/** Returns the mapping from the addresses and ids in event messages to node names. */
 export function namingOf(cluster: Cluster): Naming {
   const { deployment } = cluster.scenario;
   const isFlat = cluster.world.plan.routes === undefined;
   const names = new Map(isFlat ? cluster.nameByAddress : []);
   for (const { name } of deployment.sentinels) {
     const { state, disk } = processOf(cluster, name);
-    // Who cannot write its file has an id in memory alone.
+    // A Sentinel that cannot write its configuration file has its id only in memory.
     for (const id of [(disk as SentinelDisk).saved?.myId, (state as SentinelState | null)?.myId])
       if (id !== undefined) names.set(id, name);
   }
-  if (isFlat && !haveOtherNames(deployment)) return { names, recurring: recurringIn(cluster.scenario) };
+  if (isFlat && !monitorsByAlias(deployment)) return { names, recurring: messageCacheOf(cluster.scenario) };
   return { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
 }
 
 function measureClients(
-  stage: SimulationContext,
-  said: Pick<RunDocument, 'events' | 'actions'>,
+  context: SimulationContext,
+  document: Pick<RunDocument, 'events' | 'actions'>,
 ): RunClient[] {
-  const { cluster, zeroUs } = stage;
+  const { cluster, zeroUs } = context;
   const { world, scenario } = cluster;
   const recordsOfEach = scenario.clients.map((client) => recordsOf(cluster, client));
   const all = recordsOfEach.flat();
-  return scenario.clients.flatMap((client, place) => {
-    const records = recordsOfEach[place]!;
+  return scenario.clients.flatMap((client, index) => {
+    const records = recordsOfEach[index]!;
     if (records.length === 0) return [];
-    const lost = lossesOf(cluster, zeroUs, said, client);
-    const times = { zeroUs, startUs: clientStartUs(stage, client), endUs: world.nowUs };
+    const lost = lossesOf(cluster, zeroUs, document, client);
+    const times = { zeroUs, startUs: clientStartUs(context, client), endUs: world.nowUs };
     return [measureClient(records, lost === null ? null : countedByReason(lost), times, all)];
   });
 }

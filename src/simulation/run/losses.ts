@@ -1,4 +1,4 @@
-/** What clients keep of their writes, and which of these are gone at the end. */
+/** Reads the clients' write records from a simulation and finds the writes that are lost at the end. */
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import { eachLostWrite, type LostWrite } from '../../domain/document/lostWrites.ts';
@@ -8,7 +8,7 @@ import { type Cluster, processesOf } from './cluster.ts';
 import { historyOf } from './history.ts';
 import { masterOf, processOf } from './roles.ts';
 
-/** One for each connection of a client that is running. */
+/** Returns one write record for each running connection of a client. */
 export function recordsOf(cluster: Cluster, client: ClientPlan): WriteRecord[] {
   return processesOf(client)
     .filter((name) => cluster.processByName.has(name))
@@ -16,30 +16,39 @@ export function recordsOf(cluster: Cluster, client: ClientPlan): WriteRecord[] {
     .filter((record) => record !== null);
 }
 
-/** Null without one live master to compare with. */
+/** Returns a client's lost writes. Null unless there is exactly one live master to compare with. */
 export function lossesOf(
   cluster: Cluster,
   zeroUs: number,
-  said: Pick<RunDocument, 'events' | 'actions'>,
+  document: Pick<RunDocument, 'events' | 'actions'>,
   client: ClientPlan,
 ): LostWrite[] | null {
   const master = masterOf(cluster, client);
   if (master === null) return null;
   const state = processOf(cluster, master).state as RedisState;
-  const history = historyOf(cluster, zeroUs, said, master);
+  const context = historyOf(cluster, zeroUs, document, master);
   const lost = recordsOf(cluster, client).flatMap((record) => {
-    const isKept = keeperOf(cluster, state, record);
-    const gone = eachLostWrite(record, isKept, history);
-    return record.task.command === 'RPUSH' ? gone.map((each) => jobLost(each, record, zeroUs, isKept)) : gone;
+    const isKept = createSurvivalCheck(cluster, state, record);
+    const lostWrites = eachLostWrite(record, isKept, context);
+    return record.task.command === 'RPUSH'
+      ? lostWrites.map((each) => classifyLostJob(each, record, zeroUs, isKept))
+      : lostWrites;
   });
   return lost.sort((a, b) => a.t - b.t);
 }
 
-/** What was sent so shortly before the end may still be on its way. */
-const UNDER_WAY_US = 100_000;
+/** A job pushed this close to the end of the run may still be in flight. */
+const IN_FLIGHT_US = 100_000;
 
-/** A key is kept by the master; a job by whoever got it, too; nobody keeps a message. */
-function keeperOf(cluster: Cluster, master: RedisState, record: WriteRecord): (key: string) => boolean {
+/**
+ * Returns a predicate for writes that survived. A key must be on the master. A job may be in the queue or
+ * received by a worker. Published messages are not stored, so they never count as lost.
+ */
+function createSurvivalCheck(
+  cluster: Cluster,
+  master: RedisState,
+  record: WriteRecord,
+): (key: string) => boolean {
   const { command, name } = record.task;
   if (command === 'SET') return (key) => hasKey(master, key);
   if (command !== 'RPUSH') return () => true;
@@ -48,25 +57,32 @@ function keeperOf(cluster: Cluster, master: RedisState, record: WriteRecord): (k
   const arrived = cluster.scenario.clients.flatMap((client) =>
     recordsOf(cluster, client).flatMap(({ received }) => received?.texts ?? []),
   );
-  const lastUs = cluster.world.nowUs - UNDER_WAY_US;
-  const late = record.ackedSequences.filter((_, index) => record.ackedAtUs[index]! > lastUs);
-  const kept = new Set([...queue, ...arrived, ...late.map((sequence) => writeKey(record.name, sequence))]);
+  const lastUs = cluster.world.nowUs - IN_FLIGHT_US;
+  const inFlight = record.ackedSequences.filter((_, index) => record.ackedAtUs[index]! > lastUs);
+  const kept = new Set([
+    ...queue,
+    ...arrived,
+    ...inFlight.map((sequence) => writeKey(record.name, sequence)),
+  ]);
   return (key) => kept.has(key);
 }
 
-/** Replicas get jobs in their order: where a later one of the same node is left, this one had been there, and was taken. */
-function jobLost(
+/**
+ * Reclassifies a lost job that was handed to an unreachable worker. Replication keeps the order, so if a
+ * later job from the same node survived, this job was replicated too and must have been popped.
+ */
+function classifyLostJob(
   lost: LostWrite,
   { name, ackedSequences, ackedAtUs, ackedBy }: WriteRecord,
   zeroUs: number,
   isKept: (key: string) => boolean,
 ): LostWrite {
-  const place = ackedAtUs.findIndex((atUs) => atUs - zeroUs >= lost.t * 1000 - 10);
+  const lostIndex = ackedAtUs.findIndex((atUs) => atUs - zeroUs >= lost.t * 1000 - 10);
   const wasTaken =
     lost.reason === 'unexplained' ||
     ackedSequences.some(
       (sequence, index) =>
-        index > place && ackedBy[index] === ackedBy[place] && isKept(writeKey(name, sequence)),
+        index > lostIndex && ackedBy[index] === ackedBy[lostIndex] && isKept(writeKey(name, sequence)),
     );
   return wasTaken ? { ...lost, reason: 'handed-to-nobody' } : lost;
 }

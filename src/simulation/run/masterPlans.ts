@@ -1,35 +1,38 @@
-/** The course of the built-in failover test, from what the deployment itself sets. */
+/** Derives the schedule of the built-in failover test from the deployment's own settings. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { type Group, groupsOf, mastersOf, rootsOf } from './groups.ts';
 
-/** How long a master stays away at least. */
-const AWAY_MS = 30_000;
-/** For what comes after down-after: the votes, the promotion, and who is slow at either. */
-const TAKEOVER_MS = 15_000;
-const LONGEST_MS = 3_600_000;
-/** A failover is in time until so long after down-after. */
-const IN_TIME_MS = 5000;
-/** An old master is told its role after ten seconds, and may need a full copy then. */
-const AFTERMATH_MS = 30_000;
+/** The minimum time that a master stays down. */
+const MIN_DOWN_MS = 30_000;
+/** Time allowed after down-after for the election and promotion, including slow ones. */
+const FAILOVER_ALLOWANCE_MS = 15_000;
+const MAX_DOWN_MS = 3_600_000;
+/** A failover counts as on time if it completes within down-after plus this margin. */
+const ON_TIME_MARGIN_MS = 5000;
+/**
+ * Time simulated after the restart. An old master is demoted after ten seconds and may then need a full
+ * resync.
+ */
+const RECOVERY_MS = 30_000;
 
-/** When what happens to one master; in ms after time zero. */
+/** The test schedule for one master, in ms after time zero. */
 export interface MasterPlan {
   readonly group: Group;
   readonly client: string;
   readonly crashAt: number;
   readonly backAt: number;
   readonly endAt: number;
-  /** The failover is in time until so long after the crash. */
+  /** The failover counts as on time if it completes within this time after the crash. */
   readonly withinMs: number;
 }
 
-/** Long enough to be replaced. */
-function awayMs({ downAfterMs }: Group): number {
-  return Math.min(LONGEST_MS, Math.max(AWAY_MS, downAfterMs + TAKEOVER_MS));
+/** Returns how long the master stays down: long enough to be replaced. */
+function downDurationMs({ downAfterMs }: Group): number {
+  return Math.min(MAX_DOWN_MS, Math.max(MIN_DOWN_MS, downAfterMs + FAILOVER_ALLOWANCE_MS));
 }
 
-/** Where there are no Sentinels each master stands for itself, under its own name. */
-function unwatched(deployment: Deployment): Group[] {
+/** Returns one group per master, named after that master, for a deployment without Sentinels. */
+function unmonitoredGroups(deployment: Deployment): Group[] {
   const roots = rootsOf(deployment);
   return mastersOf(deployment).map((master) => ({
     name: master,
@@ -40,22 +43,25 @@ function unwatched(deployment: Deployment): Group[] {
   }));
 }
 
-/** One test after the other, in the order of the `sentinel monitor` lines; a group with two names has one. */
+/**
+ * Returns consecutive test schedules in the order of the `sentinel monitor` lines. A group monitored under
+ * two names is tested once.
+ */
 export function plansOf(deployment: Deployment): MasterPlan[] {
-  const all = deployment.sentinels.length === 0 ? unwatched(deployment) : groupsOf(deployment);
+  const all = deployment.sentinels.length === 0 ? unmonitoredGroups(deployment) : groupsOf(deployment);
   const groups = all.filter(
-    ({ servers }, place) => all.findIndex((each) => each.servers[0] === servers[0]) === place,
+    ({ servers }, index) => all.findIndex((each) => each.servers[0] === servers[0]) === index,
   );
   let crashAt = 0;
-  return groups.map((group, place) => {
-    const backAt = crashAt + awayMs(group);
+  return groups.map((group, index) => {
+    const backAt = crashAt + downDurationMs(group);
     const plan = {
       group,
-      client: place === 0 ? 'app' : `app-${group.name}`,
+      client: index === 0 ? 'app' : `app-${group.name}`,
       crashAt,
       backAt,
-      endAt: backAt + AFTERMATH_MS,
-      withinMs: group.downAfterMs + IN_TIME_MS,
+      endAt: backAt + RECOVERY_MS,
+      withinMs: group.downAfterMs + ON_TIME_MARGIN_MS,
     };
     crashAt = plan.endAt;
     return plan;

@@ -1,6 +1,7 @@
 /**
- * The failover test of one master, in eight steps: current master, test data, stop the master, wait for the failover,
- * the new master, the data, restart the old master, the final state.
+ * The failover test of one master, in eight steps: check the current master, write test data, kill the
+ * master, wait for the failover, check the new master, check the data, restart the old master, check the
+ * final state.
  */
 
 import { type OperatorState, operate } from '../../../models/client/operator.ts';
@@ -16,7 +17,7 @@ import { currentMaster, namedBy, runningRedis, runningSentinels, singleMaster } 
 import type { SimulationContext } from './simulationContext.ts';
 import type { MasterVerdict, StepVerdict } from './steps.ts';
 
-/** Just before the master is killed, or the test is over. */
+/** Offset for checks that run just before the master is killed or the test ends. */
 const BEFORE_US = 1;
 const KEYS = Array.from({ length: 100 }, (_, index) => `failover-test:${index}`);
 const WRITES = KEYS.map((key): Request => ({ kind: 'SET', key, value: 'x' }));
@@ -24,26 +25,26 @@ const WRITES = KEYS.map((key): Request => ({ kind: 'SET', key, value: 'x' }));
 export class MasterTest {
   readonly #cluster: Cluster;
   readonly #plan: MasterPlan;
-  #written = 0;
-  #missing = 0;
-  #first: StepVerdict | null = null;
-  /** What the end of this test showed: the next one may change it. */
-  #last: {
+  #ackedKeys = 0;
+  #missingKeys = 0;
+  #firstStep: StepVerdict | null = null;
+  /** The state captured at the end of this test, because the next master's test may change it. */
+  #endState: {
     readonly data: StepVerdict;
     readonly role: 'master' | 'replica' | null;
     readonly state: StepVerdict;
   } | null = null;
 
-  constructor(stage: SimulationContext, plan: MasterPlan) {
-    this.#cluster = stage.cluster;
+  constructor(context: SimulationContext, plan: MasterPlan) {
+    this.#cluster = context.cluster;
     this.#plan = plan;
     const crashUs = 1000 * plan.crashAt;
-    stage.at(crashUs - SECOND_US, () => this.#begin());
-    stage.at(crashUs - BEFORE_US, () => this.#countWritten());
-    stage.at(1000 * plan.endAt - BEFORE_US, () => this.#end());
+    context.at(crashUs - SECOND_US, () => this.#begin());
+    context.at(crashUs - BEFORE_US, () => this.#countAckedKeys());
+    context.at(1000 * plan.endAt - BEFORE_US, () => this.#end());
   }
 
-  /** The verdict, once the run is over. */
+  /** Returns the verdict. Call it after the run has ended. */
   verdict(run: RunDocument): MasterVerdict {
     const { group, client, crashAt, backAt, endAt } = this.#plan;
     const { name, master, servers } = group;
@@ -51,44 +52,55 @@ export class MasterTest {
       (each) => each.master === name && each.tryAt >= crashAt && each.tryAt < backAt,
     );
     const tookMs = promotion === undefined ? null : failoverTimeMs(promotion, run);
-    const last = this.#last;
+    const endState = this.#endState;
     const steps = [
-      this.#first,
+      this.#firstStep,
       {
         text: 'test data written',
-        verdict: this.#written === KEYS.length,
-        detail: `${this.#written} of ${KEYS.length} keys acknowledged`,
+        verdict: this.#ackedKeys === KEYS.length,
+        detail: `${this.#ackedKeys} of ${KEYS.length} keys acknowledged`,
       },
       { text: `${master} stopped`, verdict: true, detail: 'SIGKILL' },
       ...this.#failoverSteps(promotion, tookMs),
-      last?.data ?? null,
-      last === null ? null : this.#returnStep(run, promotion, last.role),
-      last?.state ?? null,
+      endState?.data ?? null,
+      endState === null ? null : this.#returnStep(run, promotion, endState.role),
+      endState?.state ?? null,
     ].filter((step) => step !== null);
-    const heir = promotion?.to ?? null;
-    const missing = this.#missing;
-    const isWatched = this.#isWatched;
-    const isWritable = this.#written > 0;
+    const promotedReplica = promotion?.to ?? null;
+    const missing = this.#missingKeys;
+    const isMonitored = this.#isMonitored;
+    const isWritable = this.#ackedKeys > 0;
     const times = { crashAt, backAt, endAt, tookMs };
-    return { name, master, isWatched, servers, client, ...times, heir, isWritable, missing, steps };
+    return {
+      name,
+      master,
+      isWatched: isMonitored,
+      servers,
+      client,
+      ...times,
+      heir: promotedReplica,
+      isWritable,
+      missing,
+      steps,
+    };
   }
 
-  /** Who is the master, and writes the test data there. */
+  /** Checks which node is the master and writes the test data to it. */
   #begin(): void {
     const { name, master, sentinels } = this.#plan.group;
-    const named = currentMaster(this.#cluster, name);
-    const by = this.#sentinelsNaming(named);
-    this.#first = {
-      text: this.#isWatched ? `the sentinels name ${master} as master` : `${master} is a master`,
-      verdict: named === master && by === sentinels.length,
-      detail: this.#isWatched ? `${by} of ${sentinels.length}` : '',
+    const reportedMaster = currentMaster(this.#cluster, name);
+    const agreeing = this.#countSentinelsReporting(reportedMaster);
+    this.#firstStep = {
+      text: this.#isMonitored ? `the sentinels name ${master} as master` : `${master} is a master`,
+      verdict: reportedMaster === master && agreeing === sentinels.length,
+      detail: this.#isMonitored ? `${agreeing} of ${sentinels.length}` : '',
     };
     this.#cluster.world.interact<OperatorState>(this.#operator, (state, host) => {
       operate(state, host, WRITES);
     });
   }
 
-  get #isWatched(): boolean {
+  get #isMonitored(): boolean {
     return this.#plan.group.sentinels.length > 0;
   }
 
@@ -96,41 +108,41 @@ export class MasterTest {
     return this.#cluster.operators.get(this.#plan.group.master)!;
   }
 
-  /** How much of it was acknowledged. */
-  #countWritten(): void {
+  /** Counts the acknowledged writes of test data. */
+  #countAckedKeys(): void {
     const state = this.#cluster.world.state.processes[this.#operator]!.state as OperatorState;
     const replies = state.jobs.flatMap((job) => job.replies);
-    this.#written = replies.filter(({ kind }) => kind === 'status').length;
+    this.#ackedKeys = replies.filter(({ kind }) => kind === 'status').length;
   }
 
   #end(): void {
     const { master } = this.#plan.group;
     const view = runningRedis(this.#cluster).find(({ name }) => name === master);
-    this.#last = {
+    this.#endState = {
       data: this.#dataStep(),
       role: view === undefined ? null : redisView(view.state).role,
       state: this.#finalStep(),
     };
   }
 
-  /** What whoever is the master in the end has of the test data. */
+  /** Checks how much of the test data the final master has. */
   #dataStep(): StepVerdict {
-    const { name: called, master } = this.#plan.group;
-    const name = singleMaster(this.#cluster, master) ?? currentMaster(this.#cluster, called);
+    const { name: masterName, master } = this.#plan.group;
+    const name = singleMaster(this.#cluster, master) ?? currentMaster(this.#cluster, masterName);
     const holder = runningRedis(this.#cluster).find((node) => node.name === name);
     const text = 'the data is intact';
-    if (holder === undefined || this.#written === 0)
-      return { text, verdict: null, detail: this.#written === 0 ? 'none was written' : 'no master to ask' };
-    const found = KEYS.filter((key) => hasKey(holder.state, key)).length;
-    this.#missing = this.#written - found;
+    if (holder === undefined || this.#ackedKeys === 0)
+      return { text, verdict: null, detail: this.#ackedKeys === 0 ? 'none was written' : 'no master to ask' };
+    const foundKeys = KEYS.filter((key) => hasKey(holder.state, key)).length;
+    this.#missingKeys = this.#ackedKeys - foundKeys;
     return {
       text,
-      verdict: this.#missing === 0,
-      detail: `${found} of ${this.#written} keys on ${holder.name}`,
+      verdict: this.#missingKeys === 0,
+      detail: `${foundKeys} of ${this.#ackedKeys} keys on ${holder.name}`,
     };
   }
 
-  #sentinelsNaming(master: string | null): number {
+  #countSentinelsReporting(master: string | null): number {
     const { name, sentinels } = this.#plan.group;
     return runningSentinels(this.#cluster).filter(
       (sentinel) => sentinels.includes(sentinel.name) && namedBy(this.#cluster, sentinel, name) === master,
@@ -139,7 +151,7 @@ export class MasterTest {
 
   #failoverSteps(promotion: RunFailover | undefined, tookMs: number | null): StepVerdict[] {
     const { withinMs, group } = this.#plan;
-    if (!this.#isWatched)
+    if (!this.#isMonitored)
       return [{ text: 'another server takes over', verdict: false, detail: 'there is no Sentinel' }];
     const took = tookMs === null ? 'no failover' : `${(tookMs / 1000).toFixed(2)} s`;
     return [
@@ -168,13 +180,13 @@ export class MasterTest {
         detail: role === 'master' ? 'still the master' : '',
       };
     const { group, backAt } = this.#plan;
-    const own = run.events.filter(({ node, t }) => node === group.master && t >= backAt);
-    const back = own.find(({ event }) => event === 'ready');
-    const demoted = own.find(
-      ({ event, message, t }) => event === 'role-changed' && message !== 'master' && t > (back?.t ?? 0),
+    const oldMasterEvents = run.events.filter(({ node, t }) => node === group.master && t >= backAt);
+    const ready = oldMasterEvents.find(({ event }) => event === 'ready');
+    const demoted = oldMasterEvents.find(
+      ({ event, message, t }) => event === 'role-changed' && message !== 'master' && t > (ready?.t ?? 0),
     );
-    // From its start on, as the rest of the account counts.
-    const ms = back === undefined || demoted === undefined ? 0 : demoted.t - backAt;
+    // Count from the restart action, as the rest of the run report does.
+    const ms = ready === undefined || demoted === undefined ? 0 : demoted.t - backAt;
     const asMaster = ms > 500 ? `after ${span(ms)} as a master` : '';
     return { text: 'the old master returns as a replica', verdict: role === 'replica', detail: asMaster };
   }
@@ -184,9 +196,9 @@ export class MasterTest {
     const master = singleMaster(this.#cluster, first);
     const nodes = runningRedis(this.#cluster).filter(({ name }) => servers.includes(name));
     const inSync = nodes.filter(({ state }) => redisView(state).link === 'up').length;
-    const agree = this.#sentinelsNaming(master);
+    const agree = this.#countSentinelsReporting(master);
     const replicas = servers.length - 1;
-    if (!this.#isWatched) {
+    if (!this.#isMonitored) {
       const verdict = master !== null && inSync === replicas;
       return { text: `one master, ${count(replicas, 'replica')} in sync`, verdict, detail: master ?? '' };
     }

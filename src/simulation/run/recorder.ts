@@ -1,4 +1,7 @@
-/** Records what a world announces, and turns addresses and run ids into node names as the recordings do. */
+/**
+ * Records the events of a world, and replaces addresses and run ids in them with node names, as in recordings
+ * of real clusters.
+ */
 
 import { EVENTS, isLogged } from '../../../models/events.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
@@ -10,78 +13,90 @@ export class Recorder {
   readonly announcements: SimulationEvent[] = [];
 
   constructor(world: World) {
-    const listen = (announcement: SimulationEvent) => {
-      if (isLogged(announcement.event)) this.announcements.push(announcement);
+    const listen = (simulationEvent: SimulationEvent) => {
+      if (isLogged(simulationEvent.event)) this.announcements.push(simulationEvent);
     };
     world.bus.on('announce', listen);
   }
 }
 
-/** Names of things that appear in messages as addresses or ids. */
+/** Maps the addresses and ids in event messages to node names. */
 export interface Naming {
   /** Address or 40-character id → node name. */
   readonly names: ReadonlyMap<string, string>;
-  /** Where an address alone does not tell: the node that it leads `from` another one to, with this port. */
+  /** Resolves a host and port as seen from node `from`. Set if an address alone does not identify a node. */
   readonly nodeAt?: (host: string, port: number, from: string) => string | undefined;
-  /** What runs of the same scenario have said → the same with names; nothing with an id, as each run has others. */
+  /**
+   * Cache of converted messages, shared by the runs of one scenario. Messages with an id are not cached,
+   * since ids differ between runs.
+   */
   readonly recurring?: Map<string, string>;
 }
 
 const ID = /[0-9a-f]{40}/;
-const MOST_RECURRING = 5000;
+const MAX_CACHE_SIZE = 5000;
 
-/** The announcements as a run document tells them, `zeroUs` being time zero; few ask what was over by then. */
+/**
+ * Converts simulation events to the events of a run result, with times relative to `zeroUs`. The start-up
+ * events are converted lazily, because few callers read them.
+ */
 export function toRunEvents(
-  announcements: readonly SimulationEvent[],
+  simulationEvents: readonly SimulationEvent[],
   naming: Naming,
   zeroUs: number,
 ): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
   const { nodeAt, recurring = new Map<string, string>() } = naming;
-  if (recurring.size > MOST_RECURRING) recurring.clear();
-  const namesIn = (message: string, node: string) => {
+  if (recurring.size > MAX_CACHE_SIZE) recurring.clear();
+  const withNodeNames = (message: string, node: string) => {
     const key = nodeAt === undefined ? message : `${node} ${message}`;
-    const known = recurring.get(key);
-    if (known !== undefined) return known;
-    const text = nameThings(message, naming, node);
+    const cached = recurring.get(key);
+    if (cached !== undefined) return cached;
+    const text = replaceAddresses(message, naming, node);
     if (!ID.test(message)) recurring.set(key, text);
     return text;
   };
   const textOf = ({ event, message, node }: SimulationEvent) => {
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
-    const text = namesIn(message, node);
-    return NAMES_MASTER.has(event) ? text.replace(/:\d+$/, '') : text;
+    const text = withNodeNames(message, node);
+    return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
-  const toEvent = (announcement: SimulationEvent): RunEvent => {
-    const { atUs, node, event } = announcement;
-    return { t: toMs(atUs - zeroUs), node, event, level: EVENTS[event].level, message: textOf(announcement) };
+  const toEvent = (simulationEvent: SimulationEvent): RunEvent => {
+    const { atUs, node, event } = simulationEvent;
+    return {
+      t: toMs(atUs - zeroUs),
+      node,
+      event,
+      level: EVENTS[event].level,
+      message: textOf(simulationEvent),
+    };
   };
-  const first = announcements.findIndex(({ atUs }) => atUs >= zeroUs);
-  const before = first < 0 ? announcements : announcements.slice(0, first);
-  const later = first < 0 ? [] : announcements.slice(first);
-  const lasting = new Set(inForce(before));
+  const first = simulationEvents.findIndex(({ atUs }) => atUs >= zeroUs);
+  const before = first < 0 ? simulationEvents : simulationEvents.slice(0, first);
+  const later = first < 0 ? [] : simulationEvents.slice(first);
+  const active = new Set(inForce(before));
   return {
-    startUp: () => before.filter((announcement) => !lasting.has(announcement)).map(toEvent),
-    events: [...lasting, ...later].map(toEvent),
+    startUp: () => before.filter((simulationEvent) => !active.has(simulationEvent)).map(toEvent),
+    events: [...active, ...later].map(toEvent),
   };
 }
 
-/** What a replica says of its master: documents have the node without its port. */
-const NAMES_MASTER: ReadonlySet<string> = new Set([
+/** Events in which a replica names its master. Run results show that node without its port. */
+const MASTER_ADDRESS_EVENTS: ReadonlySet<string> = new Set([
   'role-changed',
   'replica-connecting',
   'replica-reconnecting',
 ]);
 
-/** Replaces every word, and the host of every `host:port`, that is an address or an id. */
-function nameThings(message: string, naming: Naming, from: string): string {
+/** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
+function replaceAddresses(message: string, naming: Naming, from: string): string {
   if (message === '') return message;
   const words = message.split(' ');
   return words
-    .map((word, index) => nameWord(word, naming) ?? namePlace(words, index, naming, from))
+    .map((word, index) => resolveWord(word, naming) ?? resolveEndpoint(words, index, naming, from))
     .join(' ');
 }
 
-function nameWord(word: string, { names }: Naming): string | undefined {
+function resolveWord(word: string, { names }: Naming): string | undefined {
   const whole = names.get(word);
   if (whole !== undefined) return whole;
   const colon = word.lastIndexOf(':');
@@ -89,8 +104,11 @@ function nameWord(word: string, { names }: Naming): string | undefined {
   return host === undefined ? undefined : `${host}${word.slice(colon)}`;
 }
 
-/** The port stands behind a colon, or is the next word, or the one after `port`. */
-function namePlace(words: readonly string[], index: number, { nodeAt }: Naming, from: string): string {
+/**
+ * Resolves a word as a host through `nodeAt`. The port follows a colon, or is the next word, or follows the
+ * word `port`.
+ */
+function resolveEndpoint(words: readonly string[], index: number, { nodeAt }: Naming, from: string): string {
   const word = words[index]!;
   if (nodeAt === undefined) return word;
   const colon = word.lastIndexOf(':');

@@ -1,4 +1,4 @@
-/** Who is what at an instant: roles that a timeline names, and the views that the end of a run is judged by. */
+/** Queries the current roles of a cluster's nodes, and resolves timeline targets such as `@master`. */
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
@@ -12,79 +12,90 @@ export function processOf(cluster: Cluster, name: string): Process {
   return cluster.world.state.processes[cluster.processByName.get(name)!]!;
 }
 
-interface Running<State> {
+interface RunningNode<State> {
   name: string;
   state: State;
 }
 
-/** A loop, as studies ask for every simulated second: `flatMap` took 3 % of their time. */
-function running<State>(cluster: Cluster, nodes: readonly { readonly name: string }[]): Running<State>[] {
-  const found: Running<State>[] = [];
+/**
+ * Uses a plain loop because studies call this for every simulated second; `flatMap` took 3 % of their time.
+ */
+function runningNodes<State>(
+  cluster: Cluster,
+  nodes: readonly { readonly name: string }[],
+): RunningNode<State>[] {
+  const result: RunningNode<State>[] = [];
   for (const { name } of nodes) {
     const { status, state } = processOf(cluster, name);
-    if (status === 'running') found.push({ name, state: state as State });
+    if (status === 'running') result.push({ name, state: state as State });
   }
-  return found;
+  return result;
 }
 
-/** The running redis nodes with their states, in deployment order. */
-export function runningRedis(cluster: Cluster): Running<RedisState>[] {
-  return running(cluster, cluster.scenario.deployment.redis);
+/** Returns the running Redis nodes with their states, in deployment order. */
+export function runningRedis(cluster: Cluster): RunningNode<RedisState>[] {
+  return runningNodes(cluster, cluster.scenario.deployment.redis);
 }
 
-/** The running sentinels with their states, in deployment order. */
-export function runningSentinels(cluster: Cluster): Running<SentinelState>[] {
-  return running(cluster, cluster.scenario.deployment.sentinels);
+/** Returns the running Sentinels with their states, in deployment order. */
+export function runningSentinels(cluster: Cluster): RunningNode<SentinelState>[] {
+  return runningNodes(cluster, cluster.scenario.deployment.sentinels);
 }
 
-/** The node that most running sentinels name as the master of this name, or as their first; otherwise the first node that is one. */
-export function currentMaster(cluster: Cluster, called?: string): string | null {
+/**
+ * Returns the node that most running Sentinels report for this master name (default: their first master).
+ * Falls back to the first running node with the master role, or null.
+ */
+export function currentMaster(cluster: Cluster, masterName?: string): string | null {
   const counts = new Map<string, number>();
   for (const sentinel of runningSentinels(cluster)) {
-    const named = namedBy(cluster, sentinel, called);
-    if (named !== undefined) counts.set(named, (counts.get(named) ?? 0) + 1);
+    const reported = namedBy(cluster, sentinel, masterName);
+    if (reported !== undefined) counts.set(reported, (counts.get(reported) ?? 0) + 1);
   }
   const [most] = [...counts].sort((a, b) => b[1] - a[1]);
   if (most !== undefined) return most[0];
   return runningRedis(cluster).find(({ state }) => redisView(state).role === 'master')?.name ?? null;
 }
 
-/** The node that a sentinel names as the master of this name, or as its first. */
+/** Returns the node that a Sentinel reports for this master name (default: its first master). */
 export function namedBy(
   cluster: Cluster,
   { name: sentinel, state }: { readonly name: string; readonly state: SentinelState },
-  called?: string,
+  masterName?: string,
 ): string | undefined {
-  const address = sentinelViews(state).find(({ name }) => name === (called ?? name))?.address;
+  const address = sentinelViews(state).find(({ name }) => name === (masterName ?? name))?.address;
   return address && nodeAt(cluster, { host: address.ip, port: address.port }, sentinel);
 }
 
-/** The one live master of the group of a server; null when there is none or more than one, and while it loads its data. */
-export function singleMaster(cluster: Cluster, of: string): string | null {
+/**
+ * Returns the only live master in the group of `server`. Null if there is none, more than one, or the master
+ * is loading its data.
+ */
+export function singleMaster(cluster: Cluster, server: string): string | null {
   const groups = groupOf(cluster);
   const masters = runningRedis(cluster).filter(
-    ({ name, state }) => redisView(state).role === 'master' && groups.get(name) === groups.get(of),
+    ({ name, state }) => redisView(state).role === 'master' && groups.get(name) === groups.get(server),
   );
   const [master] = masters;
   return masters.length === 1 && master!.state.load === null ? master!.name : null;
 }
 
-/** Server → the master of the deployment at the end of its `replicaof` chain. */
+/** Maps each server to the configured master at the top of its `replicaof` chain. */
 export function groupOf({ scenario }: Cluster): ReadonlyMap<string, string> {
   return rootsOf(scenario.deployment);
 }
 
-/** The master that this client would write to in the end; null when nobody can tell. */
+/** Returns the master that this client would write to now. Null if there is no single such master. */
 export function masterOf(cluster: Cluster, { connect, master }: ClientPlan): string | null {
   const { deployment } = cluster.scenario;
   if (connect === null && isAmbiguous(deployment, master)) return null;
   return singleMaster(cluster, connect ?? firstMaster(deployment, master));
 }
 
-/** Names of nodes and clients, without the roles and boxes of a target as written. */
-export function resolveTarget(stage: SimulationContext, target: Target): string[] {
+/** Resolves the roles and host groups in a target to names of nodes and clients. */
+export function resolveTarget(context: SimulationContext, target: Target): string[] {
   const names = new Set<string>();
-  for (const word of target) for (const name of resolveWord(stage, word)) names.add(name);
+  for (const word of target) for (const name of resolveWord(context, word)) names.add(name);
   return [...names];
 }
 

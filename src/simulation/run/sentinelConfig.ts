@@ -1,4 +1,4 @@
-/** What a Sentinel makes of the host names in its file when it reads it. */
+/** Replaces the hostnames in a Sentinel's configuration with their addresses. */
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { SentinelNode } from '../../domain/deployment/deployment.ts';
 import { resolvesOnce } from '../../domain/deployment/versions.ts';
@@ -16,7 +16,10 @@ function withAddresses(config: SentinelConfig, addressOf: ReadonlyMap<string, st
   return { ...config, masters };
 }
 
-/** Old ones keep the addresses that the names had then; the containers of a run keep theirs. */
+/**
+ * Returns the configuration that a Sentinel starts with. Old versions resolve hostnames only once, at
+ * start-up; resolving them in advance is equivalent, because addresses do not change during a run.
+ */
 export function sentinelConfig(
   { config, server }: SentinelNode,
   addressOf: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-/** A whole run at once. */
+/** Runs a simulation from start to end in one call. */
 
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -9,29 +9,29 @@ import type { MasterVerdict } from './steps.ts';
 
 export interface RunResult {
   readonly document: RunDocument;
-  /** The built-in failover test, master by master; empty for a scenario. */
+  /** The verdicts of the built-in failover test, one per master. Empty if the test did not run. */
   readonly tests: readonly MasterVerdict[];
-  /** All simulated time, start-up and settling included. */
+  /** The total simulated time, including start-up and settling. */
   readonly simulatedMs: number;
-  /** Events that the engine handled. */
+  /** The number of events that the engine handled. */
   readonly handledEvents: number;
 }
 
-/** Plays a run to its end; its document is worked out as far as it is read, and holds on to the cluster. */
+/** Runs a simulation to its end. The run result is computed lazily and keeps the cluster in memory. */
 export function simulateLazily(
   prepared: PreparedRun,
   seed: number,
   mode?: SimulationMode,
 ): RunResult & { readonly document: LazyDocument } {
-  const play = new Simulation(prepared, seed, mode);
-  play.runTo();
-  const document = play.said;
-  const { world } = play.cluster;
-  const tests = play.test?.verdicts(document) ?? [];
+  const simulation = new Simulation(prepared, seed, mode);
+  simulation.runTo();
+  const document = simulation.said;
+  const { world } = simulation.cluster;
+  const tests = simulation.test?.verdicts(document) ?? [];
   return { document, tests, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
 }
 
-/** Plays a run to its end. */
+/** Runs a simulation to its end. */
 export function simulate(prepared: PreparedRun, seed: number, mode?: SimulationMode): RunResult {
   const run = simulateLazily(prepared, seed, mode);
   return { ...run, document: run.document.toPlain() };

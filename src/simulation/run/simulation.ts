@@ -1,7 +1,7 @@
 /**
- * A running simulation: a pure function of a prepared scenario, a seed and what is done by hand, which joins the timeline. So the
- * way back to an instant is another play of `prepared` and `seed`, and another future is one more entry. Times are microseconds
- * after time zero, as in a timeline.
+ * A running simulation. It is a pure function of a prepared scenario, a seed and any manual actions, which
+ * are added to the timeline. To return to an earlier instant, simulate `prepared` again with the same `seed`;
+ * to branch, add a timeline entry. Times are in microseconds after time zero, as in a timeline.
  */
 import type { Emitter } from 'mitt';
 import { EVENTS } from '../../../models/events.ts';
@@ -29,33 +29,37 @@ export class Simulation implements SimulationContext {
   readonly timeline: Timeline;
   readonly zeroUs: number;
   readonly sentinelsStartUs: number;
-  /** The built-in failover test, when a deployment alone is played, or a scenario asks for it. */
+  /**
+   * The built-in failover test. Null unless the input is a bare deployment or the scenario asks for the test.
+   */
   readonly test: FailoverTest | null;
   readonly #prepared: PreparedRun;
-  /** What is to be done at an instant; the events of the world carry its place here. */
-  readonly #acts: (() => void)[] = [];
+  /** Scheduled callbacks. The world's action events refer to them by index. */
+  readonly #callbacks: (() => void)[] = [];
 
-  /** Brings the cluster up; it stands at the start of the Sentinels, before time zero. */
+  /** Starts the cluster and stops at the instant when the Sentinels start, which is before time zero. */
   constructor(prepared: PreparedRun, seed: number, mode = DEFAULT_MODE) {
     const { scenario, isDeployment } = prepared;
     this.#prepared = prepared;
     this.seed = seed;
     this.cluster = createCluster(scenario, seed, mode);
     const { world } = this.cluster;
-    const carryOut = (act: number) => this.#acts[act]!();
-    world.onAction = carryOut;
+    const runCallback = (index: number) => this.#callbacks[index]!();
+    world.onAction = runCallback;
     this.recorder = new Recorder(world);
-    const late = startDataNodes(this.cluster);
+    const outOfSync = startDataNodes(this.cluster);
     this.sentinelsStartUs = world.nowUs;
     startSentinels(this.cluster);
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
-    if (late.length > 0) this.at(0, () => this.#tellOfLate(late));
+    if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);
     this.#startClients();
     this.test = isDeployment || scenario.failoverTest ? new FailoverTest(this) : null;
   }
 
-  /** What this play is a function of, beside the seed: the scenario with everything that was done by hand. */
+  /**
+   * The prepared scenario, including all manual actions so far. With the seed it reproduces this simulation.
+   */
   get prepared(): PreparedRun {
     const { entries } = this.timeline;
     return { ...this.#prepared, scenario: { ...this.#prepared.scenario, timeline: entries } };
@@ -69,17 +73,17 @@ export class Simulation implements SimulationContext {
     return this.#prepared.scenario.durationUs;
   }
 
-  /** Hears what happens, from now on. */
+  /** The event bus. Subscribers receive the events from now on. */
   get bus(): Emitter<WorldEvents> {
     return this.cluster.world.bus;
   }
 
-  /** Handles everything up to and including this instant, or to the end. */
+  /** Handles all events up to and including this instant. Default: the end of the run. */
   runTo(atUs: number = this.endUs): void {
     this.cluster.world.runUntil(this.zeroUs + Math.min(atUs, this.endUs));
   }
 
-  /** Handles the next event; false when the run is over. */
+  /** Handles the next event. Returns false if the run is over. */
   step(): boolean {
     const { world } = this.cluster;
     if (world.nextUs - this.zeroUs <= this.endUs) return world.step();
@@ -87,49 +91,61 @@ export class Simulation implements SimulationContext {
     return false;
   }
 
-  /** Does this at the next instant; gives what came of it, unless the run is over. */
-  do(verb: Action): ActionResult | undefined {
-    const entry = { atUs: this.nowUs + 1, verb };
+  /** Applies an action at the next microsecond and returns its result. Undefined if the run ends first. */
+  do(action: Action): ActionResult | undefined {
+    const entry = { atUs: this.nowUs + 1, verb: action };
     this.add(entry);
     while (this.timeline.deedOf(entry) === undefined && this.step());
     return this.timeline.deedOf(entry);
   }
 
-  /** One more entry of the timeline, at an instant still to come. */
+  /**
+   * Adds a timeline entry.
+   * @throws RangeError if its time is not in the future.
+   */
   add(entry: TimelineEntry): void {
     if (entry.atUs <= this.nowUs) throw new RangeError('the past is changed by playing it again');
     this.timeline.add(entry);
   }
 
-  /** Calls `act` at this instant, before everything else of it. It may look at everything, and should change nothing. */
+  /**
+   * Calls `act` at this instant, before all other events of that instant. `act` may read any state but should
+   * not change it.
+   */
   at(atUs: number, act: () => void): void {
-    this.#acts.push(act);
-    this.cluster.world.scheduleAction(this.zeroUs + atUs, this.#acts.length - 1);
+    this.#callbacks.push(act);
+    this.cluster.world.scheduleAction(this.zeroUs + atUs, this.#callbacks.length - 1);
   }
 
-  /** How a node sees the cluster now; a Sentinel has a view for each master. */
+  /** Returns a node's current view of the cluster. A Sentinel has one view per master. */
   look(node: string): readonly FinalView[] {
     return viewsOf(this.cluster, node);
   }
 
-  /** What is read of the run's document is worked out then: for a play that stands still, and is let go soon. */
+  /**
+   * The run result, computed lazily. Use it only if the simulation does not advance while it is read; it
+   * keeps the simulation in memory.
+   */
   get said(): LazyDocument {
     return new LazyDocument(this, this.timeline);
   }
 
-  /** The run up to now. */
+  /** Returns the run result up to now. */
   document(): RunDocument {
     return this.said.toPlain();
   }
 
-  /** The run begins without those that never are in sync, and says why, by what they last complained of. */
-  #tellOfLate(names: readonly string[]): void {
+  /**
+   * Emits `not-in-sync` for the nodes that are still out of sync at time zero, with their last warning as the
+   * reason.
+   */
+  #reportOutOfSync(names: readonly string[]): void {
     const { world, processByName } = this.cluster;
     for (const name of namesOutOfSync(this.cluster).filter((each) => names.includes(each))) {
-      const said = this.recorder.announcements.filter(({ node }) => node === name);
-      const last = said.findLast(({ event }) => EVENTS[event].level === 'warning') ?? said.at(-1);
-      const why = last === undefined ? [] : [EVENTS[last.event].meaning, last.message];
-      world.announce(processByName.get(name)!, world.nowUs, 'not-in-sync', why.filter(Boolean).join(': '));
+      const nodeEvents = this.recorder.announcements.filter(({ node }) => node === name);
+      const last = nodeEvents.findLast(({ event }) => EVENTS[event].level === 'warning') ?? nodeEvents.at(-1);
+      const reason = last === undefined ? [] : [EVENTS[last.event].meaning, last.message];
+      world.announce(processByName.get(name)!, world.nowUs, 'not-in-sync', reason.filter(Boolean).join(': '));
     }
   }
 

@@ -1,4 +1,7 @@
-/** What the parts of a play share: a cluster in time. Instants are microseconds of the world. */
+/**
+ * The state that the parts of a simulation share. `zeroUs` and `sentinelsStartUs` are in world time, in
+ * microseconds.
+ */
 
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from './cluster.ts';
@@ -10,11 +13,11 @@ export interface SimulationContext {
   readonly recorder: Recorder;
   readonly zeroUs: number;
   readonly sentinelsStartUs: number;
-  /** Calls `act` so many microseconds after time zero, before everything else of that instant. */
+  /** Calls `act` at `atUs` microseconds after time zero, before all other events of that instant. */
   at(atUs: number, act: () => void): void;
 }
 
-/** The cluster is there before its clients. */
+/** Returns a client's start time in world time, which is never before the Sentinels start. */
 export function clientStartUs(
   { sentinelsStartUs, zeroUs }: SimulationContext,
   { fromUs }: ClientPlan,

@@ -1,41 +1,44 @@
-/** What the built-in failover test finds out. */
+/** The result types of the built-in failover test. */
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 
-/** One step, with its verdict: null when there is nothing to judge. */
+/** One step of the test. `verdict` is null if there was nothing to check. */
 export interface StepVerdict {
   readonly text: string;
   readonly verdict: boolean | null;
-  /** What was observed, in a few words; empty when the verdict says it all. */
+  /** A short description of what was observed. Empty if the verdict needs no detail. */
   readonly detail: string;
 }
 
-/** The test of one master. Times in ms after time zero. */
+/** The test result for one master. Times are in ms after time zero. */
 export interface MasterVerdict {
-  /** As its Sentinels call it. */
+  /** The master name in the Sentinels' configuration. */
   readonly name: string;
   /** The server that crashes. */
   readonly master: string;
-  /** Without Sentinels there is nobody who could replace it. */
+  /** True if Sentinels monitor the master. Otherwise no failover is possible. */
   readonly isWatched: boolean;
-  /** All that have its data, itself too. */
+  /** The master and all its replicas. */
   readonly servers: readonly string[];
-  /** The application that writes to whoever is the master. */
+  /** The name of the test's client, which writes to the current master. */
   readonly client: string;
   readonly crashAt: number;
-  /** When it is started again. */
+  /** When the crashed server is started again. */
   readonly backAt: number;
   readonly endAt: number;
-  /** Who took over while it was away, and how long after the crash. */
+  /**
+   * The replica that was promoted while the master was down, or null. `tookMs` is the time from the crash to
+   * the promotion.
+   */
   readonly heir: string | null;
   readonly tookMs: number | null;
-  /** Some of the test data was acknowledged before the crash. */
+  /** True if any test data was acknowledged before the crash. */
   readonly isWritable: boolean;
-  /** How much of the test data was acknowledged and is gone. */
+  /** The number of test keys that were acknowledged and then lost. */
   readonly missing: number;
   readonly steps: readonly StepVerdict[];
 }
 
-/** Nobody can write before the old master is back. */
+/** True if the test's client could not write until the old master was restarted. */
 export function isWaitingForReturn(run: RunDocument, { client, backAt }: MasterVerdict): boolean {
   const gaps = run.clients.find(({ name }) => name === client)?.gaps ?? [];
   return gaps.some(([from, to]) => from < backAt && to > backAt);

@@ -1,4 +1,4 @@
-/** Carries out what a scenario's timeline asks for, and notes what was done. */
+/** Applies the actions of a scenario's timeline to the cluster and records them. */
 
 import { argumentsOf, type Groups } from '../../domain/document/actions/descriptions.ts';
 import type { RunAction } from '../../domain/document/runDocument.ts';
@@ -9,111 +9,119 @@ import { latenessOf } from './lateness.ts';
 import { resolveTarget } from './roles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
-interface Done {
+interface AppliedAction {
   readonly atUs: number;
   readonly verb: Action;
-  /** Whom it was done to, by name. */
+  /** The names of the affected nodes. */
   readonly groups: readonly (readonly string[])[];
-  readonly deed: ActionResult;
+  readonly result: ActionResult;
 }
 
 export class Timeline {
-  readonly #stage: SimulationContext;
+  readonly #context: SimulationContext;
   #entries: readonly TimelineEntry[];
-  /** Goes up with each entry that is added: what waits in the world for an earlier plan is void. */
-  #plan = 0;
-  readonly #begun = new Map<TimelineEntry, Done>();
+  /** Incremented on each reschedule, which invalidates the callbacks that were scheduled before. */
+  #generation = 0;
+  readonly #started = new Map<TimelineEntry, AppliedAction>();
   readonly #ended = new Set<TimelineEntry>();
-  /** In the order in which it was done. */
-  readonly #done: Done[] = [];
+  /** The applied actions, in order. */
+  readonly #applied: AppliedAction[] = [];
 
-  constructor(stage: SimulationContext) {
-    this.#stage = stage;
-    this.#entries = stage.cluster.scenario.timeline;
+  constructor(context: SimulationContext) {
+    this.#context = context;
+    this.#entries = context.cluster.scenario.timeline;
     this.#schedule();
   }
 
-  /** In order of time, with what was added. */
+  /** All entries in order of time, including added ones. */
   get entries(): readonly TimelineEntry[] {
     return this.#entries;
   }
 
-  /** Puts an entry behind those of its instant; it must not have passed. */
+  /** Inserts an entry after those with the same time. Its time must not have passed. */
   add(entry: TimelineEntry): void {
     const next = this.#entries.findIndex(({ atUs }) => atUs > entry.atUs);
     this.#entries = this.#entries.toSpliced(next < 0 ? this.#entries.length : next, 0, entry);
     this.#schedule();
   }
 
-  /** What came of an entry; undefined: its time has not come. */
+  /** Returns the result of an entry's action. Undefined if the action has not been applied yet. */
   deedOf(entry: TimelineEntry): ActionResult | undefined {
-    return this.#begun.get(entry)?.deed;
+    return this.#started.get(entry)?.result;
   }
 
-  /** Plans what is still to be done: how late a command is may depend on those before it. */
+  /** Schedules all pending entries again, because a command's delay can depend on the commands before it. */
   #schedule(): void {
-    this.#plan++;
-    const lateness = latenessOf(this.#entries, this.#stage.seed);
+    this.#generation++;
+    const delays = latenessOf(this.#entries, this.#context.seed);
     for (const entry of this.#entries) {
       const { atUs, verb } = entry;
-      const lateUs = lateness.get(entry)!;
-      if (!this.#begun.has(entry)) this.#at(atUs + lateUs, () => this.#begin(entry, lateUs));
+      const delayUs = delays.get(entry)!;
+      if (!this.#started.has(entry)) this.#at(atUs + delayUs, () => this.#begin(entry, delayUs));
       const forUs = forUsOf(verb);
       if (forUs === null || this.#ended.has(entry)) continue;
-      this.#at(atUs + Math.max(lateUs, forUs), () => this.#end(entry));
+      this.#at(atUs + Math.max(delayUs, forUs), () => this.#end(entry));
     }
   }
 
   #at(atUs: number, act: () => void): void {
-    const plan = this.#plan;
-    const { bus } = this.#stage.cluster.world;
-    this.#stage.at(atUs, () => {
-      if (plan !== this.#plan) return;
+    const generation = this.#generation;
+    const { bus } = this.#context.cluster.world;
+    this.#context.at(atUs, () => {
+      if (generation !== this.#generation) return;
       bus.emit('acting');
       act();
       bus.emit('acted');
     });
   }
 
-  #begin(entry: TimelineEntry, lateUs: number): void {
-    const { cluster } = this.#stage;
+  #begin(entry: TimelineEntry, delayUs: number): void {
+    const { cluster } = this.#context;
     const { verb } = entry;
-    const groups = resolveGroups(this.#stage, verb);
-    const atUs = cluster.world.nowUs - lateUs;
-    const done = { atUs, verb, groups, deed: applyAction(cluster, groups, verb) };
-    this.#begun.set(entry, done);
-    this.#done.push(done);
+    const groups = resolveGroups(this.#context, verb);
+    const atUs = cluster.world.nowUs - delayUs;
+    const applied = { atUs, verb, groups, result: applyAction(cluster, groups, verb) };
+    this.#started.set(entry, applied);
+    this.#applied.push(applied);
   }
 
   #end(entry: TimelineEntry): void {
-    const { groups, deed } = this.#begun.get(entry)!;
+    const { groups, result } = this.#started.get(entry)!;
     this.#ended.add(entry);
-    const { as, act } = deed.end!;
+    const { as, act } = result.end!;
     act();
-    this.#done.push({ atUs: this.#stage.cluster.world.nowUs, verb: as, groups, deed: {} });
+    this.#applied.push({ atUs: this.#context.cluster.world.nowUs, verb: as, groups, result: {} });
   }
 
-  /** The actions so far, for the run document. */
+  /** Returns the actions applied so far, for the run result. */
   actions(): RunAction[] {
-    const { zeroUs } = this.#stage;
-    return this.#done
-      .flatMap(actsOf)
+    const { zeroUs } = this.#context;
+    return this.#applied
+      .flatMap(toRunActions)
       .sort((one, other) => one.atUs - other.atUs)
       .map(({ atUs, ...act }) => ({ t: toMs(atUs - zeroUs), ...act }));
   }
 }
 
-/** What a run document says of something that was done; what a command line has sent stands there as commands. */
-function actsOf({ atUs, verb, groups, deed }: Done): (Omit<RunAction, 't'> & { readonly atUs: number })[] {
-  if (deed.sent !== undefined) {
-    return deed.sent().map(({ node, words, reply, ...sent }) => ({
+/**
+ * Converts an applied action to entries of the run result. A redis-cli call is recorded as the commands that
+ * it sent.
+ */
+function toRunActions({
+  atUs,
+  verb,
+  groups,
+  result,
+}: AppliedAction): (Omit<RunAction, 't'> & { readonly atUs: number })[] {
+  if (result.sent !== undefined) {
+    return result.sent().map(({ node, words, reply, ...sent }) => ({
       atUs: sent.atUs,
       do: 'command',
       args: [node, ...words],
       reply,
     }));
   }
-  const { reply } = deed;
+  const { reply } = result;
   if (reply === undefined) return [{ atUs, do: verb.do, args: argumentsOf(verb, groups) }];
   return groups[0]!.map((name) => ({
     atUs,
@@ -123,13 +131,13 @@ function actsOf({ atUs, verb, groups, deed }: Done): (Omit<RunAction, 't'> & { r
   }));
 }
 
-/** The nodes that an action affects now, with roles such as `@master` resolved. */
+/** Returns the nodes that an action affects now, with roles such as `@master` resolved. */
 export function resolveGroups(context: SimulationContext, action: Action): Groups {
   const targets = targetsOf(action).map((target) => resolveTarget(context, target));
   return affectedNodes(action, targets, context.cluster.scenario.deployment);
 }
 
-function targetsOf(verb: Action): readonly Target[] {
-  if ('target' in verb) return [verb.target];
-  return ('groups' in verb ? verb.groups : verb.between) ?? [];
+function targetsOf(action: Action): readonly Target[] {
+  if ('target' in action) return [action.target];
+  return ('groups' in action ? action.groups : action.between) ?? [];
 }

@@ -1,4 +1,4 @@
-/** What applications see of a deployment's failovers, as `sentinelsim run` tells it. */
+/** Tests the per-library failover forecasts that `sentinelsim run` prints. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecastsOf } from '../../../src/analysis/clients/forecast.ts';
 import { applicationsOf, readApplication } from '../../../src/experiment/runner/applications.ts';
@@ -7,46 +7,50 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { applicationsText } from '../../../src/ui/report/run/applications.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 
-function told(path: string, ...asked: readonly string[]) {
+function forecastsFor(path: string, ...applicationSpecs: readonly string[]) {
   const prepared = prepare(path);
-  const applications = applicationsOf(asked.map(readApplication), prepared.scenario.deployment);
+  const applications = applicationsOf(applicationSpecs.map(readApplication), prepared.scenario.deployment);
   return forecastsOf(prepared, simulate(prepared, 1), applications);
 }
 
 describe('examples/redis-ha', () => {
-  const all = told('examples/redis-ha')!;
-  const of = (library: string) => all.forecasts.find(({ name }) => name === library)!;
+  const all = forecastsFor('examples/redis-ha')!;
+  const forecastOf = (library: string) => all.forecasts.find(({ name }) => name === library)!;
 
-  it('an ioredis without options stays with a master that hangs, and with one whose machine is gone', () => {
-    const { hang, gone } = of('ioredis').outcomes;
+  it('ioredis with default options stays connected to a paused master and to one whose machine is down', () => {
+    const { hang, gone } = forecastOf('ioredis').outcomes;
     expect(hang.waitMs).toBeGreaterThan(40_000);
     expect(gone.end).toBe('forsaken');
   });
 
-  it('what it says to set is what helps, when it is set', () => {
-    const { mend } = of('ioredis');
-    const [mended] = told('examples/redis-ha', `ioredis { ${mend!.text} }`)!.forecasts;
-    const waits = Object.values(mended!.outcomes).map(({ waitMs }) => waitMs);
+  it('the recommended options give the predicted wait when they are applied', () => {
+    const { mend } = forecastOf('ioredis');
+    const [fixed] = forecastsFor('examples/redis-ha', `ioredis { ${mend!.text} }`)!.forecasts;
+    const waits = Object.values(fixed!.outcomes).map(({ waitMs }) => waitMs);
     expect(Math.max(...waits)).toBe(mend!.waitMs);
-    expect(mended!.mend).toBeNull();
+    expect(fixed!.mend).toBeNull();
   });
 
-  it('a library sees the same alone and beside the others', () => {
-    const [alone] = told('examples/redis-ha', 'node-redis')!.forecasts;
-    expect(alone!.outcomes).toEqual(of('node-redis').outcomes);
+  it('a library has the same outcomes alone as together with other libraries', () => {
+    const [alone] = forecastsFor('examples/redis-ha', 'node-redis')!.forecasts;
+    expect(alone!.outcomes).toEqual(forecastOf('node-redis').outcomes);
   });
 
-  it('a library that seldom needs it is told what helps, too, within 100 columns', () => {
+  it('recommends a fix for a library that rarely needs one, and keeps the text within 100 columns', () => {
     const asked = 'redisson { connectTimeout: 30000, timeout: 3000, scanInterval: 1000, retryAttempts: 4 }';
-    const seen = told('examples/redis-ha', asked, 'go-redis { DialTimeout: 30s, ReadTimeout: 2s }')!;
-    const { mend } = seen.forecasts.find(({ library }) => library.like === 'go-redis')!;
+    const result = forecastsFor(
+      'examples/redis-ha',
+      asked,
+      'go-redis { DialTimeout: 30s, ReadTimeout: 2s }',
+    )!;
+    const { mend } = result.forecasts.find(({ library }) => library.like === 'go-redis')!;
     expect(mend!.text).toBe('DialTimeout: time.Second');
-    const lines = applicationsText(seen, createPaint(false));
+    const lines = applicationsText(result, createPaint(false));
     expect(lines).toContain(asked);
     expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   });
 
-  it('the worst come first', () => {
+  it('sorts the forecasts by longest wait, descending', () => {
     const worst = ({ outcomes }: Forecast) =>
       Math.max(...Object.values(outcomes).map(({ end, waitMs }) => (end === 'forsaken' ? Infinity : waitMs)));
     const waits = all.forecasts.map(worst);
@@ -54,17 +58,17 @@ describe('examples/redis-ha', () => {
   });
 });
 
-it('all nodes on the host’s own network: an application there is gone with the machine', () => {
-  const all = told('test/deployments/network-of-the-host')!;
+it('with all nodes on the host network, the application goes down with the machine', () => {
+  const all = forecastsFor('test/deployments/network-of-the-host')!;
   for (const { outcomes } of all.forecasts) expect(outcomes.gone.end).toBe('gone');
   expect(applicationsText(all, createPaint(false)).join('\n')).toContain('gone with it');
 });
 
-it('one Sentinel with quorum 2: nobody takes over, and no library can help', () => {
-  expect(told('test/deployments/one-sentinel')).toBeNull();
+it('gives no forecast for one Sentinel with quorum 2, where no failover happens', () => {
+  expect(forecastsFor('test/deployments/one-sentinel')).toBeNull();
 });
 
-it('an application that stays with one server is not promised what its library does with Sentinels', () => {
+it('an application pinned to one server is not labelled with the Sentinel behaviour of its library', () => {
   const { deployment } = prepare('examples/redis-ha').scenario;
   const libraries = [{ library: 'redis-py', service: 'app' }];
   const at = { file: 'compose.yaml', line: 1, column: 1 };

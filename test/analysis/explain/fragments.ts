@@ -1,10 +1,13 @@
-/** What a source file may say to a person, for tests that it is said somewhere. */
+/**
+ * Extracts the user-visible text fragments of a source file, so that a test can check that each appears in
+ * some output.
+ */
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 
-const SHORTEST = 12;
+const MIN_FRAGMENT_LENGTH = 12;
 
-/** The fixed parts of all texts in a file that a person could read. */
+/** Returns the fixed parts of all string and template literals in a file that look like prose. */
 export function fragmentsOf(file: string): string[] {
   const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true);
   const fragments: string[] = [];
@@ -16,5 +19,5 @@ export function fragmentsOf(file: string): string[] {
     ts.forEachChild(node, visit);
   };
   visit(source);
-  return fragments.filter((text) => text.length >= SHORTEST && text.includes(' '));
+  return fragments.filter((text) => text.length >= MIN_FRAGMENT_LENGTH && text.includes(' '));
 }

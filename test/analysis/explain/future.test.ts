@@ -1,4 +1,6 @@
-/** What an explanation says of the time after a run is so when the same run is played longer. */
+/**
+ * Checks an explanation's predictions for the time after a run against a longer simulation of the same run.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -15,92 +17,106 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 const LONGER_MS = 90_000;
 const LATEST_CUT_MS = 45_000;
 /** Times are rounded to a hundredth of a millisecond. */
-const ROUNDED_MS = 0.02;
+const ROUNDING_MS = 0.02;
 
-/** The run to `cutMs`, and what was begun by then to `endMs`. */
-function cutAt({ scenario, ...rest }: PreparedRun, cutMs: number, endMs: number): PreparedRun {
+/** Returns a run that lasts until `endMs` and has only the timeline entries up to `cutMs`. */
+function truncateRun({ scenario, ...rest }: PreparedRun, cutMs: number, endMs: number): PreparedRun {
   const timeline = scenario.timeline.filter(({ atUs }) => atUs <= cutMs * 1000);
   return { ...rest, scenario: { ...scenario, timeline, durationUs: endMs * 1000 } };
 }
 
-type Moment = keyof NonNullable<Finding['ahead']>['moments'];
+type PredictedEvent = keyof NonNullable<Finding['ahead']>['moments'];
 
-const EVENTS: Readonly<Record<Exclude<Moment, 'write'>, string>> = {
+const EVENTS: Readonly<Record<Exclude<PredictedEvent, 'write'>, string>> = {
   sdown: '+sdown',
   attempt: '+try-failover',
   master: '+promoted-slave',
 };
 
 function isAbout({ message }: RunEvent, master: string, type?: string): boolean {
-  const about = parseInstance(message);
-  return about.master === master && (type === undefined || about.type === type);
+  const instance = parseInstance(message);
+  return instance.master === master && (type === undefined || instance.type === type);
 }
 
-/** What was said to come after the end and did not, or did not come then. */
-function wronglyForetold({ subject, ahead }: Finding, later: RunDocument, cutMs: number): string[] {
+/** Returns the predictions that did not come true at the predicted time. */
+function wrongPredictions({ subject, ahead }: Finding, later: RunDocument, cutMs: number): string[] {
   if (ahead === null) return [];
   const until = Math.min(ahead.until, later.durationMs);
-  return Object.entries(ahead.moments).flatMap(([moment, said]) => {
-    if (moment === 'write') {
+  return Object.entries(ahead.moments).flatMap(([predictedEvent, predicted]) => {
+    if (predictedEvent === 'write') {
       const gaps = later.clients.find(({ name }) => name === subject)?.gaps ?? [];
-      const end = gaps.find(([from, to]) => from <= cutMs && to > cutMs)?.[1] ?? said;
-      const isRight = said === null ? end === null || end >= until : end === said || said > until;
-      return isRight ? [] : [`${subject} writes at ${end}, not ${said}: ${ahead.text}`];
+      const end = gaps.find(([from, to]) => from <= cutMs && to > cutMs)?.[1] ?? predicted;
+      const isRight =
+        predicted === null ? end === null || end >= until : end === predicted || predicted > until;
+      return isRight ? [] : [`${subject} writes at ${end}, not ${predicted}: ${ahead.text}`];
     }
-    const kind = moment as Exclude<Moment, 'write'>;
+    const kind = predictedEvent as Exclude<PredictedEvent, 'write'>;
     const first = later.events.find(
       (event) =>
         event.t > cutMs &&
         event.event === EVENTS[kind] &&
         isAbout(event, subject, kind === 'sdown' ? 'master' : undefined),
     );
-    const came = first === undefined || first.t > until ? null : first.t;
-    const expected = said !== null && said > until ? null : said;
-    return came === expected ? [] : [`${subject}: ${moment} at ${came}, not ${expected}: ${ahead.text}`];
+    const actual = first === undefined || first.t > until ? null : first.t;
+    const expected = predicted !== null && predicted > until ? null : predicted;
+    return actual === expected
+      ? []
+      : [`${subject}: ${predictedEvent} at ${actual}, not ${expected}: ${ahead.text}`];
   });
 }
 
-/** What lets a Sentinel try again early: it, or what it knows of the master, begins anew. */
-const FRESH = new Set(['+switch-master', '+reset-master', '-monitor', '+monitor', 'ready', 'user-failover']);
+/** Events that reset a Sentinel or its record of the master, and so allow an earlier attempt. */
+const RESET_EVENTS = new Set([
+  '+switch-master',
+  '+reset-master',
+  '-monitor',
+  '+monitor',
+  'ready',
+  'user-failover',
+]);
 
-/** Attempts before the time that was given for them. */
-function tooEarly({ subject }: Finding, { at, node, what, numbers }: Step, later: RunDocument): string[] {
+/** Returns the attempts that started before the earliest time that a step gives. */
+function prematureAttempts(
+  { subject }: Finding,
+  { at, node, what, numbers }: Step,
+  later: RunDocument,
+): string[] {
   const notBefore = numbers.notBeforeMs;
   if (notBefore === undefined || at === null) return [];
   const clocks = later.actions.some((action) => action.do === 'clock');
   if (clocks) return [];
-  const about = (event: RunEvent) =>
-    event.t > at + ROUNDED_MS &&
-    event.t < notBefore - ROUNDED_MS &&
+  const isInWindow = (event: RunEvent) =>
+    event.t > at + ROUNDING_MS &&
+    event.t < notBefore - ROUNDING_MS &&
     (event.node === node || (node === null && what.includes(`${event.node} `)));
-  return later.events.filter(about).flatMap((event, index, events) => {
+  return later.events.filter(isInWindow).flatMap((event, index, events) => {
     if (event.event !== '+try-failover' || !isAbout(event, subject)) return [];
-    const isFresh = events
+    const isReset = events
       .slice(0, index)
-      .some((other) => other.node === event.node && FRESH.has(other.event));
-    return isFresh ? [] : [`${event.node} tries at ${event.t}: ${what}, not before ${notBefore}`];
+      .some((other) => other.node === event.node && RESET_EVENTS.has(other.event));
+    return isReset ? [] : [`${event.node} tries at ${event.t}: ${what}, not before ${notBefore}`];
   });
 }
 
-/** What is called lost never turns up again. */
-function foundAgain({ kind, title, subject, steps }: Finding, later: RunDocument): string[] {
+/** Returns an error if writes that were reported as lost exist later. */
+function falselyLostWrites({ kind, title, subject, steps }: Finding, later: RunDocument): string[] {
   if (kind !== 'lost-writes') return [];
   const lost = steps.reduce((sum, { numbers }) => sum + (numbers.writes ?? 0), 0);
   const still = later.clients.find(({ name }) => name === subject)?.lost?.count ?? lost;
   return still >= lost ? [] : [`${title}, of which ${lost - still} are there later`];
 }
 
-function untruths({ findings }: Explanation, later: RunDocument, cutMs: number): string[] {
+function falseClaims({ findings }: Explanation, later: RunDocument, cutMs: number): string[] {
   return findings.flatMap((finding) => [
-    ...wronglyForetold(finding, later, cutMs),
-    ...finding.steps.flatMap((step) => tooEarly(finding, step, later)),
-    ...wrongTitle(finding, later, cutMs),
-    ...foundAgain(finding, later),
+    ...wrongPredictions(finding, later, cutMs),
+    ...finding.steps.flatMap((step) => prematureAttempts(finding, step, later)),
+    ...wrongTitleClaims(finding, later, cutMs),
+    ...falselyLostWrites(finding, later),
   ]);
 }
 
-/** What titles say of attempts must be what became of them. */
-function wrongTitle(
+/** Returns the claims about failover attempts in a finding's title that the longer run contradicts. */
+function wrongTitleClaims(
   { kind, title, subject, at, until }: Finding,
   later: RunDocument,
   cutMs: number,
@@ -111,8 +127,8 @@ function wrongTitle(
   const during = title.match(/ends during the attempts? of ([\w-]+)/)?.[1];
   if (during !== undefined) {
     const attempt = attempts.findLast(({ leader }) => leader === during);
-    const over = attempt?.abortedAt ?? attempt?.promotedAt ?? Number.POSITIVE_INFINITY;
-    if (attempt === undefined || over <= cutMs) wrong.push(`over at ${over}: ${title}`);
+    const endedAt = attempt?.abortedAt ?? attempt?.promotedAt ?? Number.POSITIVE_INFINITY;
+    if (attempt === undefined || endedAt <= cutMs) wrong.push(`over at ${endedAt}: ${title}`);
   }
   const end = until ?? cutMs;
   const promoted = attempts.find(
@@ -138,13 +154,13 @@ it.each([
   ['the examples', examples],
   ['examples/redis-ha', runOf('examples/redis-ha')],
 ])(
-  '%s, a run cut short anywhere: what is said to come comes then, and nothing else does',
+  '%s, truncated at any time: the predictions match a longer run',
   (_, runs) => {
     fc.assert(
       fc.property(runs, fc.integer({ min: 200, max: LATEST_CUT_MS }), ({ prepared, seed }, cutMs) => {
-        const explanation = explainRun(cutAt(prepared, cutMs, cutMs), seed);
-        const { document } = simulate(cutAt(prepared, cutMs, cutMs + LONGER_MS), seed);
-        expect(untruths(explanation, document, cutMs)).toEqual([]);
+        const explanation = explainRun(truncateRun(prepared, cutMs, cutMs), seed);
+        const { document } = simulate(truncateRun(prepared, cutMs, cutMs + LONGER_MS), seed);
+        expect(falseClaims(explanation, document, cutMs)).toEqual([]);
       }),
       { numRuns: 20 },
     );

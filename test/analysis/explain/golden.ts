@@ -1,4 +1,4 @@
-/** Golden text files of explanations: `UPDATE_GOLDEN=1` rewrites them. */
+/** Compares an explanation's text with its golden file. `UPDATE_GOLDEN=1` rewrites the file. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 

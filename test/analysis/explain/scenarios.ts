@@ -1,16 +1,16 @@
-/** Scenarios in which something stands in the way of a failover, one for each thing. */
+/** Test scenarios for explain: one for each obstacle to a failover and for each kind of client wait. */
 
 import type { PermanentBlocker } from '../../../src/analysis/explain/forGood.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 
-/** Server → lines of its configuration. */
+/** Server name → its configuration lines. */
 type Lines = Readonly<Record<string, readonly string[]>>;
 
 export interface Setting {
-  /** Whom the Sentinels take for the master. */
+  /** The server that the Sentinels monitor as master. */
   readonly watched?: string;
-  /** Where they look for it; none: at its name. */
+  /** The host in the `sentinel monitor` line. Default: the name of the monitored server. */
   readonly host?: string;
   readonly sentinels?: number;
   readonly replicas?: number;
@@ -20,11 +20,14 @@ export interface Setting {
   readonly durationS?: number;
   readonly keys?: number;
   readonly clients?: readonly object[];
-  /** How nodes reach each other; none: by one flat net. */
+  /** The network topology. Default: one flat network. */
   readonly wiring?: object;
 }
 
-/** A cluster of r1 (the master), its replicas, and sentinels with down-after 5 s and failover-timeout 10 s. */
+/**
+ * Builds a scenario with master r1, its replicas, and Sentinels with down-after 5 s and failover-timeout 10
+ * s.
+ */
 export function scenario(timeline: readonly object[], setting: Setting = {}): PreparedRun {
   const {
     watched = 'r1',
@@ -39,19 +42,19 @@ export function scenario(timeline: readonly object[], setting: Setting = {}): Pr
     clients = [{ name: 'app', discover: 'sentinel', write: '100ms' }],
     wiring,
   } = setting;
-  const numbers = (prefix: string, count: number) =>
+  const numberedNames = (prefix: string, count: number) =>
     Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
   const text = JSON.stringify({
     name: 'explained',
     topology: {
       redis: Object.fromEntries(
-        numbers('r', replicas + 1).map((name) => [
+        numberedNames('r', replicas + 1).map((name) => [
           name,
           [...(name === 'r1' ? [] : ['replicaof r1 6379']), ...(redis[name] ?? [])],
         ]),
       ),
       sentinels: Object.fromEntries(
-        numbers('s', sentinels).map((name) => [
+        numberedNames('s', sentinels).map((name) => [
           name,
           [
             'sentinel resolve-hostnames yes',
@@ -82,21 +85,24 @@ function onReplicas(...lines: string[]): Lines {
   return { r2: lines, r3: lines };
 }
 
-const GHOSTS = [1, 2, 3, 4].map(
+const NONEXISTENT_SENTINELS = [1, 2, 3, 4].map(
   (n) => `sentinel known-sentinel mymaster 10.77.9.${n} 26379 ${String(n).repeat(40)}`,
 );
 
-/** The host publishes the port of r1. */
-const BY_HOST = { published: { '10.0.0.9:6379': 'r1' }, gateway: '172.18.0.1' };
+/** A network in which the host publishes the port of r1. */
+const PUBLISHED_MASTER = { published: { '10.0.0.9:6379': 'r1' }, gateway: '172.18.0.1' };
 
-/** What lets nobody ever take over: its setting, the same after what is advised, and some words of the reason. */
+/**
+ * For each permanent blocker: a setting that causes it, the same setting with the suggested fix, and part of
+ * the expected reason.
+ */
 export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Setting, string]>> = {
   'few-sentinels': [
     { sentinels: 1 },
     { sentinels: 1, quorum: 1 },
     'quorum 2 needs two Sentinels, and there is one',
   ],
-  ghosts: [{ sentinel: GHOSTS }, {}, 'others that do not exist'],
+  ghosts: [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'others that do not exist'],
   'one-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same id'],
   strangers: [{ redis: everywhere('rename-command PUBLISH ""') }, {}, 'do not know one another'],
   'sentinels-protected': [{ sentinel: ['protected-mode yes'] }, {}, 'let nobody in from other machines'],
@@ -162,8 +168,8 @@ export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Sett
     'r2 announces port 7000, and listens on port 6379',
   ],
   'replicas-behind-host': [
-    { redis: onReplicas('replicaof 10.0.0.9 6379'), wiring: BY_HOST },
-    { wiring: BY_HOST },
+    { redis: onReplicas('replicaof 10.0.0.9 6379'), wiring: PUBLISHED_MASTER },
+    { wiring: PUBLISHED_MASTER },
     'come by way of the host',
   ],
   'replicas-refuse': [{ redis: onReplicas('requirepass secret') }, {}, 'another password than the Sentinels'],
@@ -177,7 +183,7 @@ export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Sett
 
 const kill = (at: string, ...nodes: string[]) => nodes.map((node) => ({ at, kill: node }));
 
-/** Name → what stands in the way. */
+/** Scenarios in which something prevents or delays a failover, by name. */
 export const OBSTACLES: Readonly<Record<string, () => PreparedRun>> = {
   'two of five votes': () =>
     scenario(kill('0s', 's3', 's4', 's5', 'r1'), { sentinels: 5, quorum: 2, durationS: 45 }),
@@ -299,7 +305,10 @@ const SENDERS = [
   { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' },
 ];
 
-/** Name → clients that wait for long, each for something else, until something else ends it. */
+/**
+ * Scenarios with long client waits, by name. They cover the different things to wait for and ways for a wait
+ * to end.
+ */
 export const WAITS: Readonly<Record<string, () => PreparedRun>> = {
   'a machine is gone for a while': () =>
     scenario(

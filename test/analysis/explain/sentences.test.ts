@@ -1,4 +1,7 @@
-/** Every sentence that explain can say is said somewhere: what no scenario reaches, nobody has read. */
+/**
+ * Checks that every sentence that explain can print is produced by some scenario, so that no text goes
+ * untested.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -14,9 +17,12 @@ import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.
 import { fragmentsOf } from './fragments.ts';
 import { HOPELESS, OBSTACLES, scenario, WAITS } from './scenarios.ts';
 
-const ROOM = 'src/analysis/explain';
+const SOURCE_FOLDER = 'src/analysis/explain';
 
-/** As a person reads it, in one line, with what `run` says of it. */
+/**
+ * Returns all text of an explanation on one line: its JSON, its formatted output and the summary that `run`
+ * prints.
+ */
 function textOf(explanation: Explanation): string {
   const text = explanationText(explanation, createPaint(false));
   return [
@@ -28,7 +34,7 @@ function textOf(explanation: Explanation): string {
 
 const SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
 
-/** Refusals that take a client, or a library, of its own. */
+/** Kinds of refusal that would otherwise each need a dedicated client or library. */
 const REFUSED = {
   NOREPLICA: 1,
   NOAUTH: 1,
@@ -41,7 +47,10 @@ const REFUSED = {
   OTHER: 1,
 };
 
-/** What is told of a document alone, with and without its configuration, as a recording or as imported logs. */
+/**
+ * Explains a run from its run result alone: with the configuration, like a recording, and without, like
+ * imported logs.
+ */
 function* fromDocuments(prepared: PreparedRun): Generator<Explanation> {
   const run = { ...simulate(prepared, 1).document, settings: SETTINGS };
   const clients = run.clients.map((client) => ({ ...client, refused: REFUSED, refusedAt: {} }));
@@ -56,7 +65,7 @@ function* explanations(): Generator<Explanation> {
     yield explainRun(obstacle(), 1);
     yield* fromDocuments(obstacle());
   }
-  for (const waiting of Object.values(WAITS)) yield explainRun(waiting(), 1);
+  for (const waitScenario of Object.values(WAITS)) yield explainRun(waitScenario(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   for (const folder of ['examples/scenarios', 'examples/surprises']) {
     for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);
@@ -67,12 +76,14 @@ function* explanations(): Generator<Explanation> {
   }
 }
 
-it('every sentence of src/analysis/explain is said of some scenario or recording', () => {
-  const unsaid = new Set(readdirSync(ROOM).flatMap((file) => fragmentsOf(join(ROOM, file))));
+it('every sentence in src/analysis/explain appears in the output for some scenario or recording', () => {
+  const uncovered = new Set(
+    readdirSync(SOURCE_FOLDER).flatMap((file) => fragmentsOf(join(SOURCE_FOLDER, file))),
+  );
   for (const explanation of explanations()) {
-    if (unsaid.size === 0) break;
+    if (uncovered.size === 0) break;
     const text = textOf(explanation);
-    for (const fragment of unsaid) if (text.includes(fragment)) unsaid.delete(fragment);
+    for (const fragment of uncovered) if (text.includes(fragment)) uncovered.delete(fragment);
   }
-  expect([...unsaid]).toEqual([]);
+  expect([...uncovered]).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** What people read: the text of explanations and of the glossary, and what bad input is answered with. */
+/** Tests the text of explanations and of the event glossary, and the errors for invalid input. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -31,24 +31,24 @@ it.each([
   'a full disk',
   'no auth-pass',
   'two Sentinels, one dead',
-])('%s: the text', (name) => {
+])('%s: matches the golden text', (name) => {
   expectGolden(name.replaceAll(/[ ,]+/g, '-'), explanationText(explainRun(OBSTACLES[name]!(), 1), plain));
 });
 
-it('redis-ha: the text', () => {
+it('redis-ha: matches the golden text', () => {
   const prepared = prepare('examples/redis-ha');
   expectGolden('redis-ha', explanationText(explainRun(prepared, 1), plain));
 });
 
 it.each(['two-sentinels-down', 'partition-master-with-client', 'manual-failover'])(
-  '%s, recorded: the text',
+  '%s, recorded: matches the golden text',
   (name) => {
     const run = explainableRun(runDocumentSchema.parse(readRecordings(name)[0]));
     expectGolden(`recorded-${name}`, explanationText(explainDocument(run), plain));
   },
 );
 
-it.each(RECORDED_CLUSTERS)('%s, recorded: every failover is explained, on a page of 100 columns', (name) => {
+it.each(RECORDED_CLUSTERS)('%s, recorded: explains every failover within 100 columns', (name) => {
   for (const recording of readRecordings(name)) {
     const run = explainableRun(runDocumentSchema.parse(recording));
     const explanation = explainDocument(run);
@@ -60,7 +60,7 @@ it.each(RECORDED_CLUSTERS)('%s, recorded: every failover is explained, on a page
   }
 });
 
-it.each(Object.keys(OBSTACLES))('%s: the page has 100 columns, with and without colour', (name) => {
+it.each(Object.keys(OBSTACLES))('%s: fits 100 columns, and colour does not change the text', (name) => {
   const explanation = explainRun(OBSTACLES[name]!(), 2);
   const text = explanationText(explanation, plain);
   expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
@@ -70,7 +70,7 @@ it.each(Object.keys(OBSTACLES))('%s: the page has 100 columns, with and without 
   expect(JSON.parse(JSON.stringify(explanation))).toEqual(explanation);
 });
 
-it('a simulated document that was written and read: the same findings as far as its events go', () => {
+it('a run result read from a file gives the same finding, and lists what its events cannot show', () => {
   const prepared = OBSTACLES['two of five votes']!();
   const { document } = simulate(prepared, 1);
   const file = fileWith('run.json', JSON.stringify(document));
@@ -106,11 +106,11 @@ it.each<[string, string, RegExp]>([
     '{"schema": "sentinelsim/run/1", "events": [{"t": "x", "node": "s1", "event": "+sdown"}]}',
     /run\.json:1:50: error: not a run document: events\[0\]\.t is wrong\n {2}found\s+"x"\n {2}expected\s+a value of type number/,
   ],
-])('a run document that is %s: a diagnostic with its place', (_, text, message) => {
+])('an invalid run result file (%s) gives a diagnostic with its position', (_, text, message) => {
   expect(() => readRunDocument(fileWith('run.json', text), null)).toThrow(message);
 });
 
-it('a file of several runs: --seed chooses, an unknown one is told with those there are', () => {
+it('in a file with several runs --seed selects one, and an unknown seed is reported with the available ones', () => {
   const prepared = OBSTACLES['sleeping master']!();
   const lines = [3, 4].map((seed) => JSON.stringify(simulate(prepared, seed).document));
   const file = fileWith('runs.jsonl', `${lines.join('\n')}\n`);
@@ -119,7 +119,7 @@ it('a file of several runs: --seed chooses, an unknown one is told with those th
   expect(() => readRunDocument(file, 5)).toThrow(/no run with seed 5[\s\S]*seeds 3, 4/);
 });
 
-it('the glossary: every event once, one line each, on 100 columns; a word narrows it', () => {
+it('the glossary lists every event on one line within 100 columns, and can be filtered by a word', () => {
   const lines = glossaryText(100).split('\n');
   for (const name of Object.keys(EVENTS)) {
     expect(lines.filter((line) => line.startsWith(`  ${name} `))).toHaveLength(1);
@@ -129,12 +129,12 @@ it('the glossary: every event once, one line each, on 100 columns; a word narrow
   expect(glossaryText(100, 'no such thing')).toBe('');
 });
 
-function explained(...words: string[]): { code: number; out: string; err: string } {
+function runExplain(...args: string[]): { code: number; out: string; err: string } {
   let out = '';
   let err = '';
-  const stream = (note: (text: string) => void) => ({
+  const stream = (append: (text: string) => void) => ({
     write: (text: string) => {
-      note(text);
+      append(text);
       return true;
     },
     once: () => {},
@@ -148,26 +148,26 @@ function explained(...words: string[]): { code: number; out: string; err: string
     }),
     colour: false,
   };
-  const request = readArguments(['explain', ...words]);
+  const request = readArguments(['explain', ...args]);
   if (request.command !== 'explain') throw new Error('not understood');
   return { code: explainCommand(request, prepare, output), out, err };
 }
 
-it('the command: a scenario as text and as JSON, the glossary, and what it does not take', () => {
-  const { code, out } = explained('examples/scenarios/quick-restart.yaml', '--seed', '3', '--json');
+it('the explain command prints a scenario as text and JSON, prints the glossary, and rejects invalid arguments', () => {
+  const { code, out } = runExplain('examples/scenarios/quick-restart.yaml', '--seed', '3', '--json');
   expect(code).toBe(0);
   expect(JSON.parse(out)).toMatchObject({
     schema: 'sentinelsim/explanation/1',
     seed: 3,
     basis: 'simulation',
   });
-  expect(explained('examples/scenarios/quick-restart.yaml').out).toContain('no failover in');
-  expect(explained('--glossary').out).toContain('+switch-master');
-  expect(Object.keys(JSON.parse(explained('--glossary', 'odown', '--json').out))).toEqual([
+  expect(runExplain('examples/scenarios/quick-restart.yaml').out).toContain('no failover in');
+  expect(runExplain('--glossary').out).toContain('+switch-master');
+  expect(Object.keys(JSON.parse(runExplain('--glossary', 'odown', '--json').out))).toEqual([
     '+odown',
     '-odown',
   ]);
-  expect(() => explained('--glossary', 'odwn')).toThrow('did you mean odown?');
-  expect(() => explained()).toThrow('nothing to explain');
-  expect(() => explained('no-such-file.json')).toThrow('No such file or directory');
+  expect(() => runExplain('--glossary', 'odwn')).toThrow('did you mean odown?');
+  expect(() => runExplain()).toThrow('nothing to explain');
+  expect(() => runExplain('no-such-file.json')).toThrow('No such file or directory');
 });

@@ -1,4 +1,4 @@
-/** What an explanation says is so in the run: checked against the run itself, over many seeds. */
+/** Checks the statements of explanations against the runs themselves, over many seeds. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -21,15 +21,15 @@ const RUNS = { numRuns: 8 };
 
 const plainKill = () => scenario([{ at: '0s', kill: 'r1' }], { sentinels: 5, quorum: 3, durationS: 20 });
 
-function stepsWith(explanation: Explanation, words: string): Step[] {
-  return explanation.findings.flatMap(({ steps }) => steps.filter(({ what }) => what.includes(words)));
+function stepsWith(explanation: Explanation, text: string): Step[] {
+  return explanation.findings.flatMap(({ steps }) => steps.filter(({ what }) => what.includes(text)));
 }
 
-function lengthened(prepared: PreparedRun, untilMs: number): PreparedRun {
+function extendRun(prepared: PreparedRun, untilMs: number): PreparedRun {
   return { ...prepared, scenario: { ...prepared.scenario, durationUs: Math.ceil(untilMs * 1000) } };
 }
 
-it('any obstacle: watching changes nothing, the document is that of an unwatched run', () => {
+it('any obstacle: observing a run does not change its run result', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
       const prepared = OBSTACLES[name]!();
@@ -39,7 +39,7 @@ it('any obstacle: watching changes nothing, the document is that of an unwatched
   );
 });
 
-it('S-ELECT-2 five sentinels: the votes told are those that reached the leader, and its own', () => {
+it('S-ELECT-2 five sentinels: the reported votes are those that reached the leader, plus its own', () => {
   fc.assert(
     fc.property(seed, (n) => {
       const prepared = plainKill();
@@ -63,27 +63,27 @@ it('S-ELECT-2 five sentinels: the votes told are those that reached the leader, 
   );
 });
 
-it('S-FSM-3 five sentinels, three dead: the votes told at the end of an attempt are too few by what is told', () => {
+it('S-FSM-3 five sentinels, three dead: a lost election reports 2 votes of the 3 needed', () => {
   fc.assert(
     fc.property(seed, (n) => {
-      const given = stepsWith(explainRun(OBSTACLES['two of five votes']!(), n), 'gives up');
-      expect(given.length).toBeGreaterThan(0);
-      for (const { numbers } of given)
+      const lostElections = stepsWith(explainRun(OBSTACLES['two of five votes']!(), n), 'gives up');
+      expect(lostElections.length).toBeGreaterThan(0);
+      for (const { numbers } of lostElections)
         expect([numbers.votes, numbers.needed, numbers.voters]).toEqual([2, 3, 5]);
     }),
     { numRuns: 4 },
   );
 });
 
-it('no quorum, sentinels dead: no attempt is foretold, and none comes', () => {
+it('no quorum, sentinels dead: no attempt is predicted, and none happens', () => {
   const prepared = OBSTACLES['no quorum, sentinels dead']!();
   const finding = explainRun(prepared, 3).findings.find(({ kind }) => kind === 'no-failover')!;
   expect(finding.ahead!.moments.attempt).toBeNull();
-  const { events } = simulate(lengthened(prepared, 300_000), 3).document;
+  const { events } = simulate(extendRun(prepared, 300_000), 3).document;
   expect(events.filter(({ event }) => event === '+try-failover')).toEqual([]);
 });
 
-it('S-SELECT-2, S-SELECT-3: the leader chose what the told tests leave, and the best of it', () => {
+it('S-SELECT-2, S-SELECT-3: the leader selects the best of the replicas reported as eligible', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
       const { looks, document } = observeRun(OBSTACLES[name]!(), n);
@@ -100,26 +100,26 @@ it('S-SELECT-2, S-SELECT-3: the leader chose what the told tests leave, and the 
   );
 });
 
-it('S-SELECT-2 replica cut off for long: the link time told is more than allowed, and is that of the cut', () => {
+it('S-SELECT-2 long replica partition: the reported link-down time exceeds the limit and matches the partition', () => {
   const explanation = explainRun(OBSTACLES['replica cut off from the master for long']!(), 1);
-  const [passed] = stepsWith(explanation, 'is passed over');
-  const { forMs, limitMs } = passed!.numbers;
-  expect(passed!.node).toBe('r2');
-  expect(passed!.because).toMatch(/^link to the master down [\d.]+ s, more than the [\d.]+ s allowed$/);
+  const [rejected] = stepsWith(explanation, 'is passed over');
+  const { forMs, limitMs } = rejected!.numbers;
+  expect(rejected!.node).toBe('r2');
+  expect(rejected!.because).toMatch(/^link to the master down [\d.]+ s, more than the [\d.]+ s allowed$/);
   expect(forMs).toBeGreaterThan(limitMs!);
-  // r2 gives its link up repl-timeout (60 s) after the cut, and INFO counts whole seconds.
+  // r2 drops its link repl-timeout (60 s) after the partition starts, and INFO counts whole seconds.
   expect(forMs).toBeGreaterThan(60_000);
   expect(forMs).toBeLessThan(66_500);
 });
 
-it('S-SELECT-2 paused replica: the age of its INFO, as told, is more than allowed', () => {
-  const [passed] = stepsWith(explainRun(OBSTACLES['paused replica']!(), 1), 'is passed over');
-  expect(passed!.node).toBe('r2');
-  expect(passed!.because).toMatch(/^its last INFO is [\d.]+ s old, more than the 5 s allowed$/);
-  expect(passed!.numbers.forMs).toBeGreaterThan(passed!.numbers.limitMs!);
+it('S-SELECT-2 paused replica: the reported age of its INFO exceeds the limit', () => {
+  const [rejected] = stepsWith(explainRun(OBSTACLES['paused replica']!(), 1), 'is passed over');
+  expect(rejected!.node).toBe('r2');
+  expect(rejected!.because).toMatch(/^its last INFO is [\d.]+ s old, more than the 5 s allowed$/);
+  expect(rejected!.numbers.forMs).toBeGreaterThan(rejected!.numbers.limitMs!);
 });
 
-it('any obstacle: every refused write is in a span, every lost write in a group', () => {
+it('any obstacle: the observed refused and lost writes add up to the counts in the run result', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
       const { document, clients } = observeRun(OBSTACLES[name]!(), n);
@@ -134,7 +134,7 @@ it('any obstacle: every refused write is in a span, every lost write in a group'
   );
 });
 
-it('S-SDOWN-5: the silence told is longer than down-after where SDOWN came, shorter where it did not', () => {
+it('S-SDOWN-5: the reported silence exceeds down-after exactly where SDOWN happened', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
       const explanation = explainRun(OBSTACLES[name]!(), n);
@@ -149,7 +149,7 @@ it('S-SDOWN-5: the silence told is longer than down-after where SDOWN came, shor
   );
 });
 
-it('R-MINREP-3 three servers, one replica too many asked for: the good replicas told are those the master counted', () => {
+it('R-MINREP-3 min-replicas-to-write too high: the reported good replicas match the count of the master', () => {
   const prepared = prepare('examples/surprises/one-replica-too-many.yaml');
   fc.assert(
     fc.property(seed, (n) => {
@@ -164,14 +164,14 @@ it('R-MINREP-3 three servers, one replica too many asked for: the good replicas 
   );
 });
 
-it('S-PERIOD-3: the promotion is noticed at the INFO that is told to be due', () => {
+it('S-PERIOD-3: the promotion is noticed when the next INFO is reported to be due', () => {
   fc.assert(
     fc.property(seed, (n) => {
-      const [seen] = stepsWith(explainRun(plainKill(), n), 'sees in INFO that r');
-      const { lastInfoAtMs, dueAtMs } = seen!.numbers;
+      const [noticed] = stepsWith(explainRun(plainKill(), n), 'sees in INFO that r');
+      const { lastInfoAtMs, dueAtMs } = noticed!.numbers;
       expect(dueAtMs! - lastInfoAtMs!).toBeCloseTo(1000, 3);
-      expect(seen!.at).toBeGreaterThanOrEqual(dueAtMs!);
-      expect(seen!.at! - dueAtMs!).toBeLessThan(150);
+      expect(noticed!.at).toBeGreaterThanOrEqual(dueAtMs!);
+      expect(noticed!.at! - dueAtMs!).toBeLessThan(150);
     }),
     RUNS,
   );
@@ -188,56 +188,56 @@ it.each<[string, RegExp]>([
   ['priority 0', /replica-priority 0: never to be promoted/],
   ['tilt', /s1, s2 and s3 judged nothing, in TILT/],
   ['sleeping master', /r1 slept for 3 s \(DEBUG SLEEP\)/],
-])('%s: the unmet condition is told', (name, words) => {
+])('%s: reports the unmet condition', (name, text) => {
   const finding = explainRun(OBSTACLES[name]!(), 5).findings.find(({ kind }) => kind === 'no-failover')!;
-  expect(sentencesOf(finding)).toMatch(words);
+  expect(sentencesOf(finding)).toMatch(text);
 });
 
 function sentencesOf({ title, steps }: Finding): string {
   return [title, ...steps.map(({ what, because }) => `${what}: ${because}`)].join('\n');
 }
 
-it('S-SELECT-2 no replica is fit for its link: REPLICAOF NO ONE where it is advised lets the next attempt succeed', () => {
+it('S-SELECT-2 all replica links down too long: the suggested REPLICAOF NO ONE lets the next attempt succeed', () => {
   const prepared = prepare('examples/surprises/sentinels-start-late.yaml');
   const advised = explainRun(prepared, 1).findings.flatMap(({ toChange }) => toChange);
   expect(advised).toContainEqual(expect.stringMatching(/^REPLICAOF NO ONE at the one of r2 and r3/));
-  const play = new Simulation(lengthened(prepared, 150_000), 1);
+  const simulation = new Simulation(extendRun(prepared, 150_000), 1);
   const verb = { do: 'command', target: ['r2'], words: ['REPLICAOF', 'NO', 'ONE'] } as const;
-  play.add({ atUs: prepared.scenario.durationUs, verb });
-  play.runTo();
-  expect(play.document().failovers.filter(({ promotedAt }) => promotedAt !== null)).toMatchObject([
+  simulation.add({ atUs: prepared.scenario.durationUs, verb });
+  simulation.runTo();
+  expect(simulation.document().failovers.filter(({ promotedAt }) => promotedAt !== null)).toMatchObject([
     { to: 'r2' },
   ]);
 });
 
-it('R-RSM-5 two replicas that follow each other: REPLICAOF NO ONE where it is advised ends it', () => {
+it('R-RSM-5 two replicas of each other: the suggested REPLICAOF NO ONE breaks the cycle', () => {
   const file = 'examples/surprises/ring-of-replicas.yaml';
   const text = readFileSync(file, 'utf8');
   const advised = explainRun(prepare(file), 1).findings.flatMap(({ toChange }) => toChange);
   expect(advised.filter((each) => each.startsWith('REPLICAOF NO ONE at the one of r1 and r2'))).toHaveLength(
     1,
   );
-  const order = '  - { at: 75ms, command: [r1, REPLICAOF, r2, "6379"] }\n';
-  const helped = `${order}  - { at: 40s, command: [r2, REPLICAOF, "NO", ONE] }\n`;
-  const [broken, mended] = [text, text.replace(order, helped)].map(
+  const replicaofLine = '  - { at: 75ms, command: [r1, REPLICAOF, r2, "6379"] }\n';
+  const withFix = `${replicaofLine}  - { at: 40s, command: [r2, REPLICAOF, "NO", ONE] }\n`;
+  const [broken, fixed] = [text, text.replace(replicaofLine, withFix)].map(
     (each) => simulate({ scenario: parseScenario(each, file), isDeployment: false, path: file }, 1).document,
   );
   expect(ringOf(broken!)).toEqual(['r1', 'r2']);
-  expect(ringOf(mended!)).toBeNull();
-  const masters = mended!.final.flatMap((view) =>
+  expect(ringOf(fixed!)).toBeNull();
+  const masters = fixed!.final.flatMap((view) =>
     'role' in view && view.role === 'master' ? [view.node] : [],
   );
   expect(masters).toEqual(['r2']);
 });
 
-it('S-HELLO-10 two masters under one epoch: SENTINEL FAILOVER where it is advised makes all agree', () => {
+it('S-HELLO-10 two masters under one epoch: the suggested SENTINEL FAILOVER makes all Sentinels agree', () => {
   const file = 'examples/surprises/overtaken-failover.yaml';
   const text = readFileSync(file, 'utf8');
   const advised = explainRun(prepare(file), 1).findings.flatMap(({ toChange }) => toChange);
   expect(advised.filter((each) => each.startsWith('SENTINEL FAILOVER at s2,'))).toHaveLength(1);
   const start = '  - { at: 7s, start: r1 }\n';
-  const helped = `${start}  - { at: 70s, command: [s2, SENTINEL, FAILOVER, mymaster] }\n`;
-  const [broken, mended] = [text, text.replace(start, helped)].map(
+  const withFix = `${start}  - { at: 70s, command: [s2, SENTINEL, FAILOVER, mymaster] }\n`;
+  const [broken, fixed] = [text, text.replace(start, withFix)].map(
     (each) => simulate({ scenario: parseScenario(each, file), isDeployment: false, path: file }, 1).document,
   );
   expect(splitView(broken!)).toEqual({
@@ -248,7 +248,7 @@ it('S-HELLO-10 two masters under one epoch: SENTINEL FAILOVER where it is advise
       { master: 'r1', sentinels: ['s2', 's3'] },
     ],
   });
-  expect(splitView(mended!)).toBeNull();
-  const names = mended!.final.flatMap((view) => ('configEpoch' in view ? [view.master] : []));
+  expect(splitView(fixed!)).toBeNull();
+  const names = fixed!.final.flatMap((view) => ('configEpoch' in view ? [view.master] : []));
   expect(new Set(names)).toEqual(new Set(['r2']));
 });

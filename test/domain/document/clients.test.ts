@@ -4,7 +4,7 @@ import { gapsOf } from '../../../src/domain/document/clients.ts';
 
 const ZERO_US = 10_000_000;
 
-test('gaps: spans of over 300 ms between acknowledgements, in ms relative to time zero', () => {
+test('gaps are periods of over 300 ms between acknowledgements, in ms relative to time zero', () => {
   const acked = [9_900_000, 10_000_000, 10_300_000, 10_600_001, 12_000_000];
   expect(gapsOf(acked, ZERO_US, 8_000_000, 12_100_000)).toEqual([
     [300, 600],
@@ -12,15 +12,15 @@ test('gaps: spans of over 300 ms between acknowledgements, in ms relative to tim
   ]);
 });
 
-test('gaps: one that is still open at the end is closed by the run’s end', () => {
+test('a gap that is still open is closed at the end of the run', () => {
   expect(gapsOf([10_000_000], ZERO_US, 8_000_000, 15_000_000)).toEqual([[0, 5000]]);
 });
 
-test('gaps: a client that never got through has one gap from its start to the end', () => {
+test('a client without any acknowledgement has one gap from its start to the end', () => {
   expect(gapsOf([], ZERO_US, 8_000_000, 15_000_000)).toEqual([[-2000, 5000]]);
 });
 
-test('gaps: they never overlap, and are exactly the long spans, as a plain scan finds them', () => {
+test('gaps never overlap, and there is one for each long interval', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(900_000), { minLength: 1, maxLength: 60 }), (steps) => {
       let at = ZERO_US;

@@ -12,17 +12,17 @@ function event(t: number, node: string, name: string, message: string): RunEvent
   return { t, node, event: name, level: 'warning', message };
 }
 
-const BEGUN = [
+const STARTED = [
   event(5000, 's1', '+sdown', MASTER),
   event(5080, 's1', '+odown', `${MASTER} #quorum 2/2`),
   event(5080, 's1', '+new-epoch', '4'),
   event(5080, 's1', '+try-failover', MASTER),
 ];
 
-const ELECTED = [...BEGUN, event(5150, 's1', '+elected-leader', MASTER)];
+const ELECTED = [...STARTED, event(5150, 's1', '+elected-leader', MASTER)];
 
 describe('failoversOf', () => {
-  it('reads a completed failover with all its moments', () => {
+  it('reads a completed failover with all its timestamps', () => {
     const document = recording('master-kill');
     expect(document.failovers).toEqual([
       {
@@ -45,7 +45,7 @@ describe('failoversOf', () => {
     ]);
   });
 
-  it('knows that a forced failover was preceded by no SDOWN (S-FORCE-1)', () => {
+  it('reads a forced failover without SDOWN or ODOWN (S-FORCE-1)', () => {
     const [failover] = recording('manual-failover').failovers;
     expect(failover).toMatchObject({
       leader: 's1',
@@ -61,7 +61,7 @@ describe('failoversOf', () => {
     ['-failover-abort-no-good-slave', 'no-good-replica'],
     ['-failover-abort-slave-timeout', 'replica-timeout'],
   ])('reads %s as %s', (name, outcome) => {
-    const [failover] = failoversOf([...BEGUN, event(15_000, 's1', name, MASTER)], SENTINELS);
+    const [failover] = failoversOf([...STARTED, event(15_000, 's1', name, MASTER)], SENTINELS);
     expect(failover).toMatchObject({ epoch: 4, outcome, abortedAt: 15_000, to: null, switchAt: null });
   });
 
@@ -70,14 +70,14 @@ describe('failoversOf', () => {
     expect(failoversOf(events, SENTINELS)[0]).toMatchObject({ outcome: 'superseded', abortedAt: 6000 });
   });
 
-  it('leaves an attempt unfinished when its Sentinel ends or the run does', () => {
+  it('leaves an attempt unfinished if its Sentinel crashes or the run ends', () => {
     const crashed = [...ELECTED, event(5151, 's1', 'simulated-crash', '')];
     const later = [...crashed, event(7000, 's1', '+switch-master', 'mymaster r1 6379 r3 6379')];
     expect(failoversOf(ELECTED, SENTINELS)[0]).toMatchObject({ outcome: 'unfinished', abortedAt: null });
     expect(failoversOf(later, SENTINELS)[0]).toMatchObject({ outcome: 'unfinished', abortedAt: null });
   });
 
-  it('does not wait for a Sentinel that is down, but for one that is merely late', () => {
+  it('ignores a Sentinel that is down for everySentinelAt, but waits for a late one', () => {
     const promoted = [
       ...ELECTED,
       event(5200, 's1', '+selected-slave', REPLICA),
@@ -92,9 +92,9 @@ describe('failoversOf', () => {
     expect(failoversOf([...promoted, late], SENTINELS)[0]?.everySentinelAt).toBe(9000);
   });
 
-  it('keeps the attempts of several masters apart', () => {
+  it('keeps the attempts of several masters separate', () => {
     const other = event(5090, 's1', '+try-failover', 'master cache c1 6379');
-    const failovers = failoversOf([...BEGUN, other], SENTINELS);
+    const failovers = failoversOf([...STARTED, other], SENTINELS);
     expect(failovers.map((failover) => [failover.master, failover.from])).toEqual([
       ['mymaster', 'r1'],
       ['cache', 'c1'],
@@ -119,7 +119,7 @@ describe('phasesOf', () => {
     });
   });
 
-  it('says nothing of the notice when no log of the replica tells that it became a master', () => {
+  it('omits the notice phase if no replica log shows the promotion', () => {
     const { failovers, events, actions } = recording('master-kill');
     const sentinelsOnly = events.filter(({ node }) => node.startsWith('s'));
     expect(phasesOf(failovers[0]!, sentinelsOnly, actions)).toMatchObject({

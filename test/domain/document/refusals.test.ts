@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { refusalsByKind } from '../../../src/domain/document/refusals.ts';
 
-it('texts and socket errors of recorders are kinds, with the span of all that are one kind', () => {
+it('groups recorded error texts and socket errors by kind, and merges their time spans', () => {
   const errors = {
     NOREPLICAS_Not: 2,
     'NOREPLICAS Not enough': 1,
@@ -20,7 +20,7 @@ it('texts and socket errors of recorders are kinds, with the span of all that ar
   ]);
 });
 
-it('a kind without times has none, and refused goes before errors', () => {
+it('gives null times for a kind without any, and prefers `refused` to `errors`', () => {
   expect([...refusalsByKind({ refused: { ETIMEDOUT: 1 }, errors: { READONLY: 1 } })]).toEqual([
     ['TIMEOUT', { count: 1, at: null }],
   ]);

@@ -12,7 +12,7 @@ const event = (t: number, name: string, message = 'master mymaster r1 6379', nod
 const REPLICA = 'slave r2:6379 r2 6379 @ mymaster r1 6379';
 const PEER = 'sentinel s2 s2 26379 @ mymaster r1 6379';
 
-describe('who is held for down', () => {
+describe('an SDOWN period', () => {
   it.each([
     ['the Sentinel sees it again', event(9, '-sdown')],
     ['it names another master', event(9, '+switch-master', 'mymaster r1 6379 r2 6379')],
@@ -26,7 +26,7 @@ describe('who is held for down', () => {
     ]);
   });
 
-  it('of a switch, peers stay down and replicas are seen anew (S-SWITCH-5)', () => {
+  it('ends at a master switch for replicas, but not for peer Sentinels (S-SWITCH-5)', () => {
     const events = [
       event(1, '+sdown', REPLICA),
       event(2, '+sdown', PEER),

@@ -1,11 +1,11 @@
-/** The figures of runs on 1 master, 2 replicas and 3 sentinels with down-after 5 s. */
+/** Tests run metrics on 1 master, 2 replicas and 3 Sentinels with down-after 5 s. */
 import { expect, test } from 'vitest';
 import { figuresOf } from '../../../src/domain/metrics/figures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { play } from '../../support/play.ts';
 
-test('a master that died and comes back takes writes beside the new one until it is demoted', () => {
+test('a restarted old master causes split brain until it is demoted', () => {
   const run = play({
     timeline: [
       { at: '0s', kill: 'r1' },
@@ -26,19 +26,19 @@ test('a master that died and comes back takes writes beside the new one until it
   expect(downtime).toBeGreaterThan(5000);
 });
 
-test('the failover of a master that had only stalled is a needless one', () => {
+test('the failover of a paused master counts as false, that of a partitioned one does not', () => {
   const run = play({ timeline: [{ at: '0s', pause: 'r1', for: '8s' }] });
   expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 1 });
-  const cutOff = play({ timeline: [{ at: '0s', isolate: 'r1', for: '8s' }] });
-  expect(figuresOf(cutOff)).toMatchObject({ failovers: 1, needless: 0 });
+  const isolated = play({ timeline: [{ at: '0s', isolate: 'r1', for: '8s' }] });
+  expect(figuresOf(isolated)).toMatchObject({ failovers: 1, needless: 0 });
 });
 
-test('a planned failover is none of the needless ones', () => {
+test('a planned failover does not count as false', () => {
   const run = play({ timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }] });
   expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 0 });
 });
 
-test('the same with min-replicas-to-write 1: it has no replicas when it comes back, and refuses writes at once (R-MINREP-3)', () => {
+test('with min-replicas-to-write 1 a restarted old master refuses writes, so there is no split brain (R-MINREP-3)', () => {
   const prepared = prepare('examples/redis-ha');
   for (const seed of [1, 38]) expect(figuresOf(simulate(prepared, seed).document).twoMasters).toBe(0);
 });

@@ -18,7 +18,7 @@ test.each([
   ['5 s', null],
   ['1e3s', null],
   ['9999999h', null],
-])('the duration %s is %s us', (text, expected) => {
+])('parses the duration %s as %s us', (text, expected) => {
   expect(parseDuration(text)).toBe(expected);
 });
 
@@ -28,7 +28,7 @@ test.each([
   ['3s..1s', null],
   ['1s..2s..3s', null],
   ['..', null],
-])('the range %s', (text, expected) => {
+])('parses the range %s', (text, expected) => {
   expect(parseDurationRange(text)).toEqual(expected);
 });
 
@@ -37,6 +37,6 @@ test.each([
   ['20', '20 has no unit: write 20ms or 20s'],
   ['5sec', '5sec is no duration: the units are us, ms, s, m and h, right after the number'],
   [null, 'nothing is no duration'],
-])('%s is explained', (input, text) => {
+])('explains why %s is not a duration', (input, text) => {
   expect(explainDuration(input)).toBe(text);
 });

@@ -32,7 +32,7 @@ test.each([
   ['like: ioredis, write: 1s, busy: 0.5', 'a percentage from 0% to 95%, or a range such as 0%..60%'],
   ['connect: r1, write: 1s, busy: 50%', 'busy is simulated for client libraries only'],
   ['connect: r1, write: 1s, connections: 0', 'a number of connections from 1 to 100 is expected'],
-])('a client with %s: %s', (client, problem) => {
+])('validates a client with %s: %s', (client, problem) => {
   if (problem === '') expect(problemsOf(client)).toBe('');
   else expect(problemsOf(client)).toContain(problem);
 });
@@ -43,7 +43,7 @@ test.each([
   { blpop: 'jobs' },
   { blpop: { queue: 'jobs', timeout: '5s' } },
   { listen: 'news' },
-])('a client with %o is written as it was read', (task) => {
+])('a client with %o survives a parse and serialize round trip', (task) => {
   const [key] = Object.keys(task);
   const write = key === 'rpush' || key === 'publish' ? { write: '1s' } : {};
   const topology = { redis: { r1: [] }, sentinels: { s1: SENTINEL } };

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 
-const PURE_ROOMS = ['models', 'src/engine'];
+const PURE_FOLDERS = ['models', 'src/engine'];
 
 function sourcesOf(folder: string): { file: string; text: string }[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -13,18 +13,18 @@ function sourcesOf(folder: string): { file: string; text: string }[] {
     .map((file) => ({ file: `${folder}/${file}`, text: readFileSync(`${folder}/${file}`, 'utf8') }));
 }
 
-test('models/ and src/engine import nothing of node, no clock, no randomness, no environment', () => {
-  const sources = PURE_ROOMS.flatMap(sourcesOf);
+test('models/ and src/engine use no Node module, clock, random source or environment', () => {
+  const sources = PURE_FOLDERS.flatMap(sourcesOf);
   expect(sources.length).toBeGreaterThan(60);
   const forbidden =
     /from 'node:|\bDate\b[.(]|Math\.random|Math\.(log|exp|pow|sin)\(|\bsetTimeout|\bsetInterval|\bperformance\.|\bprocess\.(env|argv|hrtime|nextTick)|\bconsole\./;
-  // Options of client libraries that are functions stand there as text, which is read, never run.
+  // Client library options that are functions appear as string literals, which are parsed but never run.
   const codeOf = (text: string) => text.replaceAll(/'\(\w*\) =>.*'/g, "''");
   const offending = sources.filter(({ text }) => forbidden.test(codeOf(text))).map(({ file }) => file);
   expect(offending).toEqual([]);
 });
 
-test('a whole run works in a context that has the language and nothing else, with the same result', async () => {
+test('a run in a bare JavaScript context gives the same result as in Node', async () => {
   const bundle = await build({
     entryPoints: ['src/simulation/run/simulation.ts'],
     bundle: true,
@@ -36,9 +36,9 @@ test('a whole run works in a context that has the language and nothing else, wit
   const prepared = prepare('examples/redis-ha');
   const context = createContext({ prepared: structuredClone(prepared) });
   runInContext(bundle.outputFiles[0]!.text, context);
-  const there = runInContext(
-    'const play = new sentinelsim.Simulation(prepared, 3); play.runTo(); JSON.stringify(play.document())',
+  const sandboxResult = runInContext(
+    'const sim = new sentinelsim.Simulation(prepared, 3); sim.runTo(); JSON.stringify(sim.document())',
     context,
   ) as string;
-  expect(there).toBe(JSON.stringify(simulate(prepared, 3).document));
+  expect(sandboxResult).toBe(JSON.stringify(simulate(prepared, 3).document));
 });

@@ -7,8 +7,8 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 
 const EXAMPLE = 'examples/redis-ha';
 const GOLDEN = new URL('./golden/documents.json', import.meta.url);
-/** What is pinned: a change of any byte of these run documents must be meant. */
-const PINNED = [
+/** The golden runs. Any change to a byte of their run results must be intentional. */
+const GOLDEN_RUNS = [
   { path: EXAMPLE, seeds: [1, 2, 3, 20_261_123] },
   { path: 'examples/scenarios/manual-failover.yaml', seeds: [1, 2] },
   { path: 'examples/scenarios/partition.yaml', seeds: [1, 2] },
@@ -36,12 +36,12 @@ function documentInWorker(path: string, seed: number): Promise<string> {
   });
 }
 
-describe('the example deployment, its failover test', () => {
-  test('gives byte-identical run documents twice in a process', () => {
+describe('the failover test of the example deployment', () => {
+  test('gives byte-identical run results twice in one process', () => {
     expect(documentText(EXAMPLE, 7)).toBe(documentText(EXAMPLE, 7));
   });
 
-  test('gives the same run document in a worker', async () => {
+  test('gives the same run result in a worker thread', async () => {
     expect(digest(await documentInWorker(EXAMPLE, 7))).toBe(digest(documentText(EXAMPLE, 7)));
   });
 
@@ -52,7 +52,7 @@ describe('the example deployment, its failover test', () => {
 
 test('golden runs are unchanged (UPDATE_GOLDEN=1 accepts new ones)', () => {
   const digests: Record<string, string> = {};
-  for (const { path, seeds } of PINNED) {
+  for (const { path, seeds } of GOLDEN_RUNS) {
     for (const seed of seeds) digests[`${path} --seed ${seed}`] = digest(documentText(path, seed));
   }
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(GOLDEN, `${JSON.stringify(digests, null, 2)}\n`);

@@ -5,13 +5,13 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 
 const prepared = prepare('examples/scenarios/master-kill.yaml');
 
-/** The verdicts of expectations on one run in which the master dies and is replaced after about six seconds. */
+/** Evaluates expectations on a run in which the master is killed and replaced after about six seconds. */
 function verdicts(...expectations: Expectation[]): boolean[] {
   const scenario = { ...prepared.scenario, expect: expectations };
   return simulate({ ...prepared, scenario }, 1).document.expectations.map(({ held }) => held);
 }
 
-test('failover: holds when it is completed in time, and not when it is late or unwanted', () => {
+test('failover: passes if it completes in time, fails if it is late or unwanted', () => {
   const failover = { text: '', kind: 'failover' } as const;
   expect(
     verdicts(
@@ -23,7 +23,7 @@ test('failover: holds when it is completed in time, and not when it is late or u
   ).toEqual([true, false, true, false]);
 });
 
-test('failover: its time counts from the fault on the old master, whatever else fails on the way', () => {
+test('failover: its time counts from the fault on the old master, not from later faults on other nodes', () => {
   const { scenario } = prepared;
   const disk = { atUs: 4_000_000, verb: { do: 'disk' as const, target: ['r2'], full: true, forUs: null } };
   const timeline = [...scenario.timeline, disk].sort((a, b) => a.atUs - b.atUs);
@@ -33,7 +33,7 @@ test('failover: its time counts from the fault on the old master, whatever else 
   expect(document.expectations[0]).toMatchObject({ held: false, observed: expect.stringMatching(/^[56]\./) });
 });
 
-test('lost writes and downtime: bounds from either side', () => {
+test('lostWrites and downtime: check upper and lower bounds', () => {
   expect(
     verdicts(
       { text: '', kind: 'lostWrites', client: null, atMost: 0, atLeast: null },
@@ -44,7 +44,7 @@ test('lost writes and downtime: bounds from either side', () => {
   ).toEqual([true, false, true, false]);
 });
 
-test('master and events: who it is at the end, what happened and what did not', () => {
+test('master and event: check the final master and whether an event occurred', () => {
   expect(
     verdicts(
       { text: '', kind: 'master', node: 'r1' },
@@ -55,7 +55,7 @@ test('master and events: who it is at the end, what happened and what did not', 
   ).toEqual([false, true, false, true]);
 });
 
-test('failovers, keys and an event by its message', () => {
+test('failovers, keys and event: check counts and a message prefix', () => {
   expect(
     verdicts(
       { text: '', kind: 'failovers', atLeast: 1, atMost: 1 },
@@ -68,7 +68,7 @@ test('failovers, keys and an event by its message', () => {
   ).toEqual([true, false, true, false, true, false]);
 });
 
-test('refusals: the span of one kind, for one client or for all; without any only an upper bound is kept', () => {
+test('refused: checks the span of one kind for one or all clients; without refusals only an upper bound passes', () => {
   const refused = { text: '', kind: 'refused', client: null } as const;
   expect(
     verdicts(
@@ -80,7 +80,7 @@ test('refusals: the span of one kind, for one client or for all; without any onl
   ).toEqual([true, false, false, true]);
 });
 
-test('elapsed: from the first event to the first of the other that is not earlier, roles included', () => {
+test('elapsed: measures from the first event to the next occurrence of the second, and resolves roles', () => {
   const at = (event: string, node: string | null = null, message: string | null = null) => ({
     event,
     node,

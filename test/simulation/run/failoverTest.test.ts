@@ -1,4 +1,4 @@
-/** The built-in failover test of a deployment: what it does to it, and what it says of that. */
+/** Tests the built-in failover test of a deployment: its actions and its verdicts. */
 import { describe, expect, it } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -7,15 +7,18 @@ import { writeFiles } from '../../support/workspace.ts';
 
 const SEEDS = [1, 2, 3];
 
-/** Server → the one that it follows; each without a master is watched by all Sentinels, unless it is named `cache`. */
-interface Course {
+/**
+ * `servers` maps each server to its master, or to null for a master. All Sentinels monitor every master
+ * except `cache`.
+ */
+interface DeploymentSpec {
   readonly servers: Readonly<Record<string, string | null>>;
   readonly sentinels?: number;
   readonly downAfterMs?: number;
   readonly lines?: readonly string[];
 }
 
-function deployment({ servers, sentinels = 3, downAfterMs = 5000, lines = [] }: Course): string {
+function writeDeployment({ servers, sentinels = 3, downAfterMs = 5000, lines = [] }: DeploymentSpec): string {
   const files: Record<string, string> = {};
   const services: Record<string, unknown> = {};
   const add = (name: string, program: string, conf: readonly string[]) => {
@@ -32,11 +35,11 @@ function deployment({ servers, sentinels = 3, downAfterMs = 5000, lines = [] }: 
       ...lines,
       ...(master === null ? [] : [`replicaof ${master} 6379`]),
     ]);
-  const watched = Object.keys(servers).filter((name) => servers[name] === null && name !== 'cache');
+  const monitoredMasters = Object.keys(servers).filter((name) => servers[name] === null && name !== 'cache');
   for (let n = 1; n <= sentinels; n++)
     add(`s${n}`, 'redis-sentinel', [
       'sentinel resolve-hostnames yes',
-      ...watched.flatMap((name) => [
+      ...monitoredMasters.flatMap((name) => [
         `sentinel monitor sessions-${name} ${name} 6379 2`,
         `sentinel down-after-milliseconds sessions-${name} ${downAfterMs}`,
       ]),
@@ -48,15 +51,15 @@ function failedSteps({ steps }: MasterVerdict): string[] {
   return steps.filter(({ verdict }) => verdict !== true).map(({ text }) => text);
 }
 
-const ONE = { a: null, a2: 'a', a3: 'a' };
-const TWO = { b: null, b2: 'b', a: null, a2: 'a' };
+const ONE_MASTER = { a: null, a2: 'a', a3: 'a' };
+const TWO_MASTERS = { b: null, b2: 'b', a: null, a2: 'a' };
 
 describe('the failover test of a deployment', () => {
-  it('1 master, 2 replicas, 3 sentinels: it is away for 30 s, and every step holds', () => {
-    const prepared = prepare(deployment({ servers: ONE }));
+  it('1 master, 2 replicas, 3 sentinels: the master is down for 30 s, and every step passes', () => {
+    const prepared = prepare(writeDeployment({ servers: ONE_MASTER }));
     for (const seed of SEEDS) {
       const { document, tests } = simulate(prepared, seed);
-      expect(document.actions.map(({ t, do: verb, args }) => [t, verb, args])).toEqual([
+      expect(document.actions.map(({ t, do: action, args }) => [t, action, args])).toEqual([
         [0, 'kill', ['a']],
         [30_000, 'start', ['a']],
       ]);
@@ -66,9 +69,9 @@ describe('the failover test of a deployment', () => {
   });
 
   it.each([30_000, 60_000, 600_000])(
-    'down-after %d ms: the master is away until it is replaced',
+    'down-after %d ms: the master stays down until it is replaced',
     (downAfterMs) => {
-      const prepared = prepare(deployment({ servers: ONE, downAfterMs }));
+      const prepared = prepare(writeDeployment({ servers: ONE_MASTER, downAfterMs }));
       for (const seed of SEEDS) {
         const [test] = simulate(prepared, seed).tests;
         expect(failedSteps(test!)).toEqual([]);
@@ -77,8 +80,8 @@ describe('the failover test of a deployment', () => {
     },
   );
 
-  it('1 sentinel with quorum 2: no failover, and the other steps hold: all data is there', () => {
-    const prepared = prepare(deployment({ servers: ONE, sentinels: 1 }));
+  it('1 sentinel with quorum 2: only the failover steps fail, and the data is intact', () => {
+    const prepared = prepare(writeDeployment({ servers: ONE_MASTER, sentinels: 1 }));
     for (const seed of SEEDS) {
       const [test] = simulate(prepared, seed).tests;
       expect(failedSteps(test!)).toEqual(['failover within 10 s', 'a new master is promoted']);
@@ -87,15 +90,17 @@ describe('the failover test of a deployment', () => {
     }
   });
 
-  it('1 sentinel with quorum 2, nothing on disk: the data is gone when the master is back', () => {
-    const prepared = prepare(deployment({ servers: ONE, sentinels: 1, lines: ['appendonly no', 'save ""'] }));
+  it('1 sentinel with quorum 2, no persistence: the data is lost when the master restarts', () => {
+    const prepared = prepare(
+      writeDeployment({ servers: ONE_MASTER, sentinels: 1, lines: ['appendonly no', 'save ""'] }),
+    );
     const [test] = simulate(prepared, 1).tests;
     expect(failedSteps(test!)).toContain('the data is intact');
     expect(test!.missing).toBe(100);
   });
 
-  it('2 masters and a server that nobody watches: each is tested, in the order of sentinel monitor', () => {
-    const prepared = prepare(deployment({ servers: { cache: null, ...TWO } }));
+  it('2 monitored masters and an unmonitored server: tests each master in the order of sentinel monitor', () => {
+    const prepared = prepare(writeDeployment({ servers: { cache: null, ...TWO_MASTERS } }));
     expect(prepared.scenario.deployment.notes.map(({ severity, message }) => [severity, message])).toEqual([
       ['note', 'no sentinel watches cache: it is left out'],
     ]);
@@ -106,7 +111,7 @@ describe('the failover test of a deployment', () => {
         ['sessions-a', 'a2'],
       ]);
       expect(tests.map(failedSteps)).toEqual([[], []]);
-      const killed = document.actions.filter(({ do: verb }) => verb === 'kill');
+      const killed = document.actions.filter(({ do: action }) => action === 'kill');
       expect(killed.map(({ args }) => args)).toEqual([['b'], ['a']]);
       expect(document.clients.map(({ lost }) => lost?.count)).toEqual([0, 0]);
     }

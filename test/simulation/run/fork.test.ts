@@ -6,8 +6,8 @@ import { startDataNodes, startSentinels } from '../../../src/simulation/run/star
 
 const SECOND_US = 1_000_000;
 
-/** The example deployment, five seconds after its master has died: in the middle of the failover. */
-function failingOver(): World {
+/** Returns the example deployment in the middle of a failover, five seconds after its master was killed. */
+function worldInFailover(): World {
   const cluster = createCluster(prepare('examples/redis-ha').scenario, 3, { literalTicks: false });
   startDataNodes(cluster);
   startSentinels(cluster);
@@ -19,40 +19,40 @@ function failingOver(): World {
   return cluster.world;
 }
 
-function listen(world: World): SimulationEvent[] {
-  const heard: SimulationEvent[] = [];
-  world.bus.on('announce', (announcement) => heard.push(announcement));
-  return heard;
+function recordEvents(world: World): SimulationEvent[] {
+  const events: SimulationEvent[] = [];
+  world.bus.on('announce', (event) => events.push(event));
+  return events;
 }
 
-test('1 master, 2 replicas, 3 sentinels: a fork in the middle of a failover has the same future', () => {
-  const world = failingOver();
+test('1 master, 2 replicas, 3 sentinels: a fork in the middle of a failover evolves like its origin', () => {
+  const world = worldInFailover();
   const fork = world.fork();
-  const [here, there] = [listen(world), listen(fork)];
+  const [originEvents, forkEvents] = [recordEvents(world), recordEvents(fork)];
   world.runUntil(world.nowUs + 20 * SECOND_US);
   fork.runUntil(world.nowUs);
-  expect(here.some(({ event }) => event === '+switch-master')).toBe(true);
-  expect(there).toEqual(here);
+  expect(originEvents.some(({ event }) => event === '+switch-master')).toBe(true);
+  expect(forkEvents).toEqual(originEvents);
   expect(fork.state).toEqual(world.state);
 });
 
-test('1 master, 2 replicas, 3 sentinels: a fork can take another future: without sentinels nobody switches', () => {
-  const world = failingOver();
+test('1 master, 2 replicas, 3 sentinels: killing the sentinels in a fork prevents the switch only there', () => {
+  const world = worldInFailover();
   const fork = world.fork();
-  const [here, there] = [listen(world), listen(fork)];
+  const [originEvents, forkEvents] = [recordEvents(world), recordEvents(fork)];
   for (const [sentinel] of fork.state.processes.entries()) {
     if (fork.state.processes[sentinel]!.name.includes('sentinel')) fork.kill(sentinel);
   }
   world.runUntil(world.nowUs + 20 * SECOND_US);
   fork.runUntil(world.nowUs);
-  const switches = (heard: SimulationEvent[]) =>
-    heard.filter(({ event }) => event === '+switch-master').length;
-  expect(switches(here)).toBe(3);
-  expect(switches(there)).toBe(0);
+  const switches = (events: SimulationEvent[]) =>
+    events.filter(({ event }) => event === '+switch-master').length;
+  expect(switches(originEvents)).toBe(3);
+  expect(switches(forkEvents)).toBe(0);
 });
 
-test('1 master, 2 replicas, 3 sentinels: the state of a whole world is plain data at any instant', () => {
-  const world = failingOver();
+test('1 master, 2 replicas, 3 sentinels: the state of a world in mid-failover is plain data', () => {
+  const world = worldInFailover();
   const isPlain = (value: unknown, seen = new Set<unknown>()): boolean => {
     if (typeof value === 'function' || typeof value === 'symbol') return false;
     if (typeof value !== 'object' || value === null || seen.has(value)) return true;

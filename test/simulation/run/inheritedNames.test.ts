@@ -1,4 +1,7 @@
-/** Names that every JavaScript object inherits are names like any others. */
+/**
+ * Checks that the property names of `Object.prototype`, such as `constructor`, work as names of nodes,
+ * clients and masters.
+ */
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -19,7 +22,7 @@ const INHERITED = [
 /** Services and masters may have names that begin with an underscore. */
 const WITH_UNDERSCORES = [...INHERITED, '__proto__', '__defineGetter__', '__lookupSetter__'];
 
-const inSomeOrder = (names: readonly string[]) =>
+const shuffledNames = (names: readonly string[]) =>
   fc.shuffledSubarray([...names], { minLength: 7, maxLength: 7 });
 
 const sentinelLines = (masterName: string, host: string) => [
@@ -28,8 +31,11 @@ const sentinelLines = (masterName: string, host: string) => [
   `sentinel down-after-milliseconds ${masterName} 1000`,
 ];
 
-/** Runs, writes the document, reads it again, explains both and tells the account; gives all texts. */
-function wholeWay(prepared: PreparedRun): string {
+/**
+ * Simulates a run, writes and rereads its result, and returns the run report and both explanations as one
+ * text.
+ */
+function allOutputOf(prepared: PreparedRun): string {
   const { document, tests } = simulate(prepared, 1);
   const folder = writeFiles({ 'run.json': JSON.stringify(document) });
   const { run } = readRunDocument(join(folder, 'run.json'), null);
@@ -44,15 +50,15 @@ function wholeWay(prepared: PreparedRun): string {
   ].join('\n');
 }
 
-test('nodes, boxes, clients and masters of a scenario, from its file to the account', () => {
+test('prototype property names work for the nodes, host groups, clients and masters of a scenario', () => {
   fc.assert(
-    fc.property(inSomeOrder(INHERITED), fc.constantFrom(...WITH_UNDERSCORES), (names, masterName) => {
-      const [first, second, sentinel, box, app, fixed, unknown] = names as [string, ...string[]];
+    fc.property(shuffledNames(INHERITED), fc.constantFrom(...WITH_UNDERSCORES), (names, masterName) => {
+      const [first, second, sentinel, hostGroup, app, fixed, unknown] = names as [string, ...string[]];
       const scenario = {
         topology: {
           redis: { [first]: [], [second!]: [`replicaof ${first} 6379`] },
           sentinels: { [sentinel!]: sentinelLines(masterName, first) },
-          boxes: { [box!]: [first] },
+          boxes: { [hostGroup!]: [first] },
         },
         clients: [
           { name: app, discover: 'sentinel', write: '50ms', reads: '50ms' },
@@ -64,7 +70,7 @@ test('nodes, boxes, clients and masters of a scenario, from its file to the acco
           { at: '1s', command: [sentinel, 'SENTINEL', unknown, masterName] },
           { at: '1s', command: [sentinel, 'SENTINEL', 'SET', masterName, unknown, '1'] },
           { at: '1s', command: [sentinel, 'SENTINEL', 'SIMULATE-FAILURE', unknown] },
-          { at: '2s', isolate: box, for: '8s' },
+          { at: '2s', isolate: hostGroup, for: '8s' },
           { at: '15s', kill: second },
         ],
         expect: [
@@ -75,7 +81,7 @@ test('nodes, boxes, clients and masters of a scenario, from its file to the acco
         duration: '20s',
       };
       const folder = writeFiles({ 'scenario.yaml': JSON.stringify(scenario) });
-      const text = wholeWay(prepare(join(folder, 'scenario.yaml')));
+      const text = allOutputOf(prepare(join(folder, 'scenario.yaml')));
       for (const name of [first, second, sentinel, app, fixed, masterName]) expect(text).toContain(name);
       expect(text).not.toMatch(/native code|undefined|NaN|\[object/);
     }),
@@ -83,11 +89,13 @@ test('nodes, boxes, clients and masters of a scenario, from its file to the acco
   );
 });
 
-test('services, container names and masters of a compose file, from its files to the account', () => {
-  // Docker takes no container name with an underscore in front.
-  const named = inSomeOrder(WITH_UNDERSCORES).filter(([, , , container]) => INHERITED.includes(container!));
+test('prototype property names work for the services, containers and masters of a compose file', () => {
+  // Docker rejects container names that start with an underscore.
+  const validNames = shuffledNames(WITH_UNDERSCORES).filter(([, , , container]) =>
+    INHERITED.includes(container!),
+  );
   fc.assert(
-    fc.property(named, (names) => {
+    fc.property(validNames, (names) => {
       const [first, second, sentinel, container, masterName, alias] = names as [string, ...string[]];
       const compose = `services:
   ${first}:
@@ -102,7 +110,7 @@ test('services, container names and masters of a compose file, from its files to
 `;
       const lines = sentinelLines(masterName!, container!).join('\n');
       const folder = writeFiles({ 'docker-compose.yml': compose, 'conf/sentinel.conf': `${lines}\n` });
-      const text = wholeWay(prepare(folder));
+      const text = allOutputOf(prepare(folder));
       for (const name of [first, second, sentinel, masterName]) expect(text).toContain(name);
       expect(text).not.toMatch(/native code|undefined|NaN|\[object/);
     }),

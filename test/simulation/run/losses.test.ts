@@ -1,4 +1,4 @@
-/** The ways in which acknowledged writes are lost (R-LOSS), played on 1 master, 2 replicas and 3 sentinels. */
+/** Tests the ways in which acknowledged writes are lost (R-LOSS), on 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
@@ -14,16 +14,16 @@ const lostBy = (run: RunDocument, client = 0) => run.clients[client]!.lost!;
 const keysOf = (run: RunDocument, node: string) => (final(run, node) as { keys: number }).keys;
 
 describe('a failover', () => {
-  test('a crash loses what was on its way to the promoted replica, which on a quick network is nothing (R-LOSS-1, R-LOSS-10)', () => {
-    const near = play({ redis: AOF, timeline: [{ at: '0s', kill: 'r1' }] });
-    expect(lostBy(near).count).toBe(0);
-    const cutShort = play({
+  test('a crash loses the writes that had not reached the promoted replica, none on a fast network (R-LOSS-1, R-LOSS-10)', () => {
+    const fastNetwork = play({ redis: AOF, timeline: [{ at: '0s', kill: 'r1' }] });
+    expect(lostBy(fastNetwork).count).toBe(0);
+    const partitioned = play({
       timeline: [
         { at: '-500ms', cut: [['r1'], ['r2', 'r3']] },
         { at: '0s', 'power-off': 'r1' },
       ],
     });
-    const lost = lostBy(cutShort);
+    const lost = lostBy(partitioned);
     expect(lost.count).toBeGreaterThan(20);
     expect(lost.count).toBeLessThan(27);
     expect(lost.first!).toBeGreaterThan(-520);
@@ -42,7 +42,7 @@ describe('a failover', () => {
     expect(final(run, 'r2')).toMatchObject({ master: 'r3', link: 'up' });
   });
 
-  test('an isolated master acknowledges until min-replicas-max-lag and up to two seconds more have passed (R-LOSS-3, R-MINREP-6)', () => {
+  test('an isolated master acknowledges writes for min-replicas-max-lag plus up to two seconds (R-LOSS-3, R-MINREP-6)', () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const run = play({
         redis: ['min-replicas-to-write 1'],
@@ -59,7 +59,7 @@ describe('a failover', () => {
     }
   });
 
-  test('without min-replicas an isolated master acknowledges until it is demoted (R-LOSS-3)', () => {
+  test('without min-replicas an isolated master acknowledges writes until it is demoted (R-LOSS-3)', () => {
     const run = play({
       clients: [APP, PINNED],
       timeline: [{ at: '0s', isolate: 'r1', for: '40s' }],
@@ -68,7 +68,7 @@ describe('a failover', () => {
     expect(lostBy(run, 1).last!).toBeGreaterThan(49_000);
   });
 
-  test('a master is isolated that cannot reach the one whose data is left, not one that is cut off from a Sentinel or another replica (R-LOSS-3, R-LOSS-15)', () => {
+  test('a master counts as isolated only if partitioned from the promoted replica, not from a Sentinel or another replica (R-LOSS-3, R-LOSS-15)', () => {
     for (const [cut, reason] of [
       [[['r1'], ['s1']], 'old-master-still-writable'],
       [[['r1'], ['r3']], 'old-master-still-writable'],
@@ -88,7 +88,7 @@ describe('a failover', () => {
     }
   });
 
-  test('a returning master takes writes of fixed clients for ten seconds (R-LOSS-5, R-SENT-3)', () => {
+  test('a restarted old master accepts writes from pinned clients for ten seconds (R-LOSS-5, R-SENT-3)', () => {
     const run = play({
       redis: AOF,
       clients: [APP, PINNED],
@@ -105,7 +105,7 @@ describe('a failover', () => {
     expect(lost.reasons).toEqual({ 'old-master-still-writable': lost.count });
   });
 
-  test('an old master that is killed before its demotion lost what it took after the promotion (R-LOSS-15)', () => {
+  test('an old master killed before its demotion loses the writes it accepted after the promotion (R-LOSS-15)', () => {
     const run = play({
       timeline: [
         { at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] },
@@ -118,7 +118,7 @@ describe('a failover', () => {
     expect(lost.reasons).toEqual({ 'old-master-still-writable': lost.count });
   });
 
-  test('a planned failover loses a second of writes, and min-replicas refuses the next ten (R-LOSS-15, S-FORCE-3)', () => {
+  test('a planned failover loses a second of writes, then min-replicas refuses writes for ten seconds (R-LOSS-15, S-FORCE-3)', () => {
     const run = play({
       redis: ['min-replicas-to-write 1'],
       timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }],
@@ -131,7 +131,7 @@ describe('a failover', () => {
     expect(to - from).toBeLessThan(10_600);
   });
 
-  test('a master that was paused executes a little when it goes on, is fenced, and is demoted (R-LOSS-4, R-MINREP-11)', () => {
+  test('a resumed old master executes a few writes, is fenced, and is then demoted (R-LOSS-4, R-MINREP-11)', () => {
     const run = play({
       redis: ['min-replicas-to-write 1'],
       clients: [APP, PINNED],
@@ -145,7 +145,7 @@ describe('a failover', () => {
   });
 });
 
-describe('a restart that is quicker than down-after', () => {
+describe('a master restart within down-after', () => {
   test('without persistence wipes every replica (R-LOSS-7)', () => {
     const run = play({
       redis: NO_PERSISTENCE,
@@ -165,7 +165,7 @@ describe('a restart that is quicker than down-after', () => {
     }
   });
 
-  test('with an older RDB throws the replicas back to it (R-LOSS-6, R-LOSS-11, R-RST-4)', () => {
+  test('with an older RDB rolls the replicas back to it (R-LOSS-6, R-LOSS-11, R-RST-4)', () => {
     const run = play({
       timeline: [
         { at: '0s', command: ['r1', 'SAVE'] },
@@ -196,7 +196,7 @@ describe('a restart that is quicker than down-after', () => {
   });
 });
 
-describe('power and files', () => {
+describe('power loss and persistence files', () => {
   test('power loss with AOF everysec loses at most two seconds, on every node of the machine (R-LOSS-8, R-AOF-3)', () => {
     const run = play({
       redis: AOF,
@@ -224,7 +224,7 @@ describe('power and files', () => {
     expect(lostBy(run).count).toBeGreaterThan(400);
   });
 
-  test('the only candidate is a replica that came back empty, and it is promoted (R-LOSS-12, R-CACHE-2)', () => {
+  test('a replica that restarted empty is promoted if it is the only candidate (R-LOSS-12, R-CACHE-2)', () => {
     const run = play({
       redis: NO_PERSISTENCE,
       timeline: [
@@ -237,7 +237,7 @@ describe('power and files', () => {
     expect(lostBy(run).count).toBeGreaterThan(90);
   });
 
-  test('a data set that was only in an RDB is gone when appendonly is found at the next start (R-LOSS-17, R-AOF-7)', () => {
+  test('with appendonly yes a restarted node loads its AOF and ignores the RDB (R-LOSS-17, R-AOF-7)', () => {
     const run = play({
       redis: ['appendonly yes'],
       timeline: [
@@ -252,7 +252,7 @@ describe('power and files', () => {
   });
 });
 
-describe('what Sentinel cannot see', () => {
+describe('states that Sentinel misjudges', () => {
   test('a master that loads its data answers PING and is never failed over (R-LOAD-2)', () => {
     const run = play({
       redis: ['appendonly yes', 'key-load-delay 1000', 'loading-process-events-interval-bytes 1024'],
@@ -268,7 +268,7 @@ describe('what Sentinel cannot see', () => {
     expect(run.clients[0]!.acked).toBeLessThan(150);
   });
 
-  test('FAILOVER behind its back: its clients are sent to a read-only node for about 30 s (R-FO-3)', () => {
+  test('after a FAILOVER that bypasses Sentinel, clients are sent to a read-only node for about 30 s (R-FO-3)', () => {
     const run = play({
       downAfterMs: 3000,
       timeline: [{ at: '0s', command: ['r1', 'FAILOVER'] }],
@@ -280,7 +280,7 @@ describe('what Sentinel cannot see', () => {
     expect(switched!.t).toBeLessThan(36_000);
   });
 
-  test('FAILOVER TO a node of the scenario means its address (R-FO-1)', () => {
+  test('FAILOVER TO with a node name uses the address of that node (R-FO-1)', () => {
     const run = play({
       timeline: [{ at: '0s', command: ['r1', 'FAILOVER', 'TO', 'r3', '6379', 'TIMEOUT', '3000'] }],
       durationS: 5,
@@ -289,7 +289,7 @@ describe('what Sentinel cannot see', () => {
     expect(told(run, 'role-changed', 'r3').map(({ message }) => message)).toEqual(['master']);
   });
 
-  test('a shutdown that waits for a hung replica holds PINGs too: a failover while the old master lives (R-SHUT-7)', () => {
+  test('a shutdown that waits for a paused replica also holds PINGs, so the live master is failed over (R-SHUT-7)', () => {
     const run = play({
       downAfterMs: 3000,
       timeline: [
@@ -305,7 +305,7 @@ describe('what Sentinel cannot see', () => {
   });
 });
 
-test('2 groups, the master of one stays down: nobody says what is lost, as the other master never had those writes', () => {
+test('2 master groups, one master stays down: lost writes are unknown, not checked against the other master', () => {
   const monitor = (master: string, node: string) => [
     `sentinel monitor ${master} ${node} 6379 1`,
     `sentinel down-after-milliseconds ${master} 5000`,
@@ -326,7 +326,7 @@ test('2 groups, the master of one stays down: nobody says what is lost, as the o
   expect(app!.lost).toBeNull();
 });
 
-test('3 servers, a first failover that a second one overtakes, back to a master that had lost its data: each loss has its class (R-LOSS-6, R-LOSS-1, R-LOSS-15)', () => {
+test('a superseded failover back to a master that lost its data classifies each lost write (R-LOSS-6, R-LOSS-1, R-LOSS-15)', () => {
   const lost = lostBy(simulate(prepare('examples/surprises/overtaken-failover.yaml'), 1).document);
   const [restarted, unsent, after] = [99, 327, 501];
   expect(lost.reasons).toEqual({

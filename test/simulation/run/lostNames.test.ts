@@ -1,4 +1,4 @@
-/** Names of containers, and what look-ups of a lost one do, on 1 master, 2 replicas and 3 sentinels. */
+/** Tests container hostnames and the effect of failing lookups, on 1 master, 2 replicas and 3 Sentinels. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { slowNamesText } from '../../../src/analysis/clients/slowNames.ts';
@@ -11,8 +11,11 @@ import { writeFiles } from '../../support/workspace.ts';
 const NODES = ['r1', 'r2', 'r3', 's1', 's2', 's3'];
 const addressOf = (name: string) => `10.5.0.${NODES.indexOf(name) + 10}`;
 
-/** A compose file whose nodes have fixed addresses, and call the master so. */
-function containers(master: string): string {
+/**
+ * Writes a compose project whose nodes have fixed addresses and refer to the master as `master`. Returns its
+ * folder.
+ */
+function writeComposeProject(master: string): string {
   const sentinel = [
     'sentinel resolve-hostnames yes',
     `sentinel monitor mymaster ${master} 6379 2`,
@@ -21,8 +24,8 @@ function containers(master: string): string {
   ].join('\n');
   const services = NODES.map((name) => {
     const isSentinel = name.startsWith('s');
-    const follows = name === 'r1' ? '' : ` --replicaof ${master} 6379`;
-    const command = isSentinel ? 'redis-sentinel /conf/sentinel.conf' : `redis-server${follows}`;
+    const replicaofFlag = name === 'r1' ? '' : ` --replicaof ${master} 6379`;
+    const command = isSentinel ? 'redis-sentinel /conf/sentinel.conf' : `redis-server${replicaofFlag}`;
     const volumes = isSentinel ? `, volumes: ["./${name}:/conf"]` : '';
     const networks = `networks: { n: { ipv4_address: ${addressOf(name)} } }`;
     return `  ${name}: { image: "redis:7", command: ${command}${volumes}, ${networks} }`;
@@ -34,34 +37,37 @@ function containers(master: string): string {
   });
 }
 
-/** The built-in test: the master is killed at 0 s and started at 30 s. */
-const tested = (folder: string): RunDocument => simulate(prepare(join(folder, 'compose.yaml')), 1).document;
+/** Runs the built-in failover test: the master is killed at 0 s and started at 30 s. */
+const runFailoverTest = (folder: string): RunDocument =>
+  simulate(prepare(join(folder, 'compose.yaml')), 1).document;
 
 describe('containers', () => {
-  test('the name of a killed node is gone until it starts again, whatever its address', () => {
-    const failed = told(tested(containers('r1')), 'resolve-failed').filter(({ t }) => t > 0);
+  test('the hostname of a killed node does not resolve until it restarts, even with a fixed address', () => {
+    const failed = told(runFailoverTest(writeComposeProject('r1')), 'resolve-failed').filter(
+      ({ t }) => t > 0,
+    );
     expect(failed.length).toBeGreaterThan(10);
     expect(new Set(failed.map(({ message }) => message))).toEqual(new Set(['r1']));
     expect(failed.at(-1)!.t).toBeLessThan(30_000);
   });
 
-  test('nobody looks up a node that goes by its fixed address', () => {
-    const run = tested(containers(addressOf('r1')));
+  test('no lookup fails if the master is referred to by its fixed address', () => {
+    const run = runFailoverTest(writeComposeProject(addressOf('r1')));
     expect(told(run, 'resolve-failed')).toEqual([]);
     expect(run.failovers[0]!.outcome).toBe('completed');
   });
 
-  test('the account tells from which delay of a look-up on nobody replaces the master, where names are used', () => {
-    const named = prepare(join(containers('r1'), 'compose.yaml')).scenario.deployment;
-    const fixed = prepare(join(containers(addressOf('r1')), 'compose.yaml')).scenario.deployment;
-    expect(slowNamesText(named)).toMatch(/Where that took 1 s, nobody replaced r1 .* ipv4_address/);
+  test('the run report gives the lookup delay that prevents failovers, only if hostnames are used', () => {
+    const byHostname = prepare(join(writeComposeProject('r1'), 'compose.yaml')).scenario.deployment;
+    const fixed = prepare(join(writeComposeProject(addressOf('r1')), 'compose.yaml')).scenario.deployment;
+    expect(slowNamesText(byHostname)).toMatch(/Where that took 1 s, nobody replaced r1 .* ipv4_address/);
     expect(slowNamesText(fixed)).toBeNull();
-    expect(slowNamesText({ ...named, containers: false })).toBeNull();
+    expect(slowNamesText({ ...byHostname, containers: false })).toBeNull();
   });
 });
 
-describe('a look-up that fails late', () => {
-  const lost = (after: string) =>
+describe('a slow DNS failure', () => {
+  const runWithDnsFailure = (after: string) =>
     play({
       timeline: [
         { at: '0s', names: { unresolvable: 'r1', after } },
@@ -72,14 +78,14 @@ describe('a look-up that fails late', () => {
       durationS: 100,
     });
 
-  test('after 5 ms, the failover comes as always', () => {
-    const run = lost('5ms');
+  test('of 5 ms does not affect the failover', () => {
+    const run = runWithDnsFailure('5ms');
     expect(told(run, '+tilt')).toEqual([]);
     expect(run.failovers[0]!.promotedAt).toBeLessThan(8000);
   });
 
-  test('after 3 s, the Sentinel stays in TILT until the name is back (S-HOST-1, S-TILT-2)', () => {
-    const run = lost('3s');
+  test('of 3 s keeps the Sentinels in TILT until the hostname resolves again (S-HOST-1, S-TILT-2)', () => {
+    const run = runWithDnsFailure('3s');
     for (const name of ['s1', 's2', 's3']) {
       expect(told(run, '+tilt', name).length).toBeGreaterThan(10);
       expect(told(run, '-tilt', name)).toHaveLength(1);

@@ -1,4 +1,7 @@
-/** Luck stays where it is: with what happens later, and with who else is there. */
+/**
+ * Checks that random streams are independent: later actions and additional nodes do not change other random
+ * values.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ClientSpec } from '../../../models/client/state.ts';
@@ -13,52 +16,55 @@ import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { startDataNodes, startSentinels } from '../../../src/simulation/run/start.ts';
 
 const DURATION_MS = 20_000;
-const weather = { latencyUs: 1000, jitterUs: 1000, lossPerMillion: 20_000, overrides: [] };
+const lossyNetwork = { latencyUs: 1000, jitterUs: 1000, lossPerMillion: 20_000, overrides: [] };
 
-/** The whole run document when `untilUs` comes. What it tells of the past is still told at the end of the run. */
+/**
+ * Returns the run result just before `untilUs` as JSON. Also checks that its events are unchanged at the end
+ * of the run.
+ */
 function documentAt(scenario: Scenario, seed: number, untilUs: number): string {
-  const play = new Simulation({ scenario, isDeployment: false, path: '' }, seed);
-  play.runTo(untilUs - 1);
-  const document = play.document();
-  play.runTo();
-  const { startUp, events } = play.document();
+  const simulation = new Simulation({ scenario, isDeployment: false, path: '' }, seed);
+  simulation.runTo(untilUs - 1);
+  const document = simulation.document();
+  simulation.runTo();
+  const { startUp, events } = simulation.document();
   expect(startUp).toEqual(document.startUp);
   expect(events.slice(0, document.events.length)).toEqual(document.events);
   return JSON.stringify(document);
 }
 
-/** Runs, and an entry more for each. */
-const runsAndAnEntry = clusterOf({ durationMs: DURATION_MS, untilMs: DURATION_MS }).chain(
+/** Generates random runs, each with one extra timeline entry. */
+const runsWithExtraEntry = clusterOf({ durationMs: DURATION_MS, untilMs: DURATION_MS }).chain(
   ({ prepared, seed }) => {
     const { scenario } = prepared;
     const another = faultsAround(scenario.deployment, { untilMs: DURATION_MS, maxFaults: 1 });
     return another.map((entries) => ({
-      scenario: { ...scenario, network: weather },
+      scenario: { ...scenario, network: lossyNetwork },
       seed,
       entry: entries[0],
     }));
   },
 );
 
-test('any cluster with jitter and loss, an entry more at t: when t comes, the whole document is as without it', () => {
-  let first = 0;
+test('any cluster with jitter and loss: an extra entry at time t does not change the run result before t', () => {
+  let withEmptyTimeline = 0;
   fc.assert(
-    fc.property(runsAndAnEntry, ({ scenario, seed, entry }) => {
+    fc.property(runsWithExtraEntry, ({ scenario, seed, entry }) => {
       fc.pre(entry !== undefined);
       const timeline = [...scenario.timeline, entry!].sort((a, b) => a.atUs - b.atUs);
       const expected = documentAt(scenario, seed, entry!.atUs);
       expect(documentAt({ ...scenario, timeline }, seed, entry!.atUs)).toBe(expected);
-      if (scenario.timeline.length === 0) first++;
+      if (scenario.timeline.length === 0) withEmptyTimeline++;
     }),
     { numRuns: 90 },
   );
-  expect(first).toBeGreaterThan(5);
+  expect(withEmptyTimeline).toBeGreaterThan(5);
 });
 
 const BOOTED_US = 22_000;
 
-/** What luck has given to every process, and to every way between two machines, when the sentinels have just booted. */
-function luckOf(scenario: Scenario, seed: number): Map<string, unknown> {
+/** Returns the random values of every process and network path, just after the Sentinels have booted. */
+function randomValuesOf(scenario: Scenario, seed: number): Map<string, unknown> {
   const cluster = createCluster(scenario, seed, { literalTicks: false });
   const { world, processByName } = cluster;
   startDataNodes(cluster);
@@ -66,30 +72,30 @@ function luckOf(scenario: Scenario, seed: number): Map<string, unknown> {
   startSentinels(cluster);
   world.runUntil(startUs + BOOTED_US);
   const { processes, machines, network } = world.state;
-  const luck = new Map<string, unknown>();
+  const values = new Map<string, unknown>();
   for (const { name } of scenario.deployment.redis) {
     const { runId, startedUs, cron } = processes[processByName.get(name)!]!.state as RedisState;
-    luck.set(name, [runId, startedUs, cron.periodUs]);
+    values.set(name, [runId, startedUs, cron.periodUs]);
   }
   for (const { name } of scenario.deployment.sentinels) {
     const { myId, bootedAtUs, ticks, desync, order } = processes[processByName.get(name)!]!
       .state as SentinelState;
-    luck.set(name, [myId, bootedAtUs - startUs, ticks.stream, desync, order]);
+    values.set(name, [myId, bootedAtUs - startUs, ticks.stream, desync, order]);
   }
   for (const { name } of scenario.clients) {
     const { firstWriteUs } = world.plan.programs[processByName.get(name)!]!.spec as ClientSpec;
-    luck.set(name, firstWriteUs);
+    values.set(name, firstWriteUs);
   }
   for (const [from, { name, address }] of machines.entries()) {
-    luck.set(`address of ${name}`, address);
+    values.set(`address of ${name}`, address);
     for (const [to, other] of machines.entries())
-      luck.set(`${name} to ${other.name}`, pathOf(network, from, to).luck);
+      values.set(`${name} to ${other.name}`, pathOf(network, from, to).luck);
   }
-  return luck;
+  return values;
 }
 
-/** One more of each kind, before all others of it. */
-const more = {
+/** Functions that add one node or client of each kind, ahead of the existing ones. */
+const addExtra = {
   replica({ deployment, ...scenario }: Scenario): Scenario {
     const { redis } = deployment;
     const master = redis.find(({ config }) => config.replicaof === null)!;
@@ -109,29 +115,29 @@ const more = {
   },
 };
 
-test.each(Object.entries(more))(
-  'any cluster with a %s more: the luck of the others stays as it is',
+test.each(Object.entries(addExtra))(
+  'any cluster with an extra %s: the random values of the others are unchanged',
   (_, add) => {
     fc.assert(
       fc.property(clusterOf({ sentinels: { min: 1, max: 5 } }), ({ prepared: { scenario }, seed }) => {
-        const luck = luckOf(add(scenario), seed);
-        for (const [whose, expected] of luckOf(scenario, seed))
-          expect([whose, luck.get(whose)]).toEqual([whose, expected]);
+        const values = randomValuesOf(add(scenario), seed);
+        for (const [owner, expected] of randomValuesOf(scenario, seed))
+          expect([owner, values.get(owner)]).toEqual([owner, expected]);
       }),
       { numRuns: 60 },
     );
   },
 );
 
-test('any cluster with a client more: until it starts, all is as without it', () => {
+test('any cluster with an extra client: the run is unchanged until that client starts', () => {
   fc.assert(
     fc.property(clusterOf({ durationMs: DURATION_MS }), ({ prepared: { scenario }, seed }) => {
       const fromUs = 10_000_000;
       const late = { ...scenario.clients[0]!, name: 'another', fromUs };
-      const windy = { ...scenario, network: weather };
-      const expected = documentAt(windy, seed, fromUs);
+      const lossy = { ...scenario, network: lossyNetwork };
+      const expected = documentAt(lossy, seed, fromUs);
       const clients = [...scenario.clients, late];
-      expect(documentAt({ ...windy, clients }, seed, fromUs)).toBe(expected);
+      expect(documentAt({ ...lossy, clients }, seed, fromUs)).toBe(expected);
     }),
     { numRuns: 60 },
   );

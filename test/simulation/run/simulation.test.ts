@@ -1,4 +1,4 @@
-/** What a play can do, on the example deployment: 1 master, 2 replicas, 3 sentinels. */
+/** Tests the `Simulation` API on the example deployment: 1 master, 2 replicas and 3 Sentinels. */
 import { expect, test } from 'vitest';
 import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -6,92 +6,92 @@ import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const SECOND_US = 1_000_000;
 const EXAMPLE = prepare('examples/redis-ha');
-const QUIET = { ...EXAMPLE, scenario: { ...EXAMPLE.scenario, timeline: [] } };
+const WITHOUT_ACTIONS = { ...EXAMPLE, scenario: { ...EXAMPLE.scenario, timeline: [] } };
 const KILL = { do: 'kill', target: ['@master'] } as const;
 
-/** The same as a file would have it. */
+/** Adds a timeline entry to the scenario, as a scenario file would. */
 const withEntry = (entry: TimelineEntry) => ({
-  ...QUIET,
-  scenario: { ...QUIET.scenario, timeline: [...QUIET.scenario.timeline, entry] },
+  ...WITHOUT_ACTIONS,
+  scenario: { ...WITHOUT_ACTIONS.scenario, timeline: [...WITHOUT_ACTIONS.scenario.timeline, entry] },
 });
 const documentOf = (prepared: typeof EXAMPLE, seed: number) => {
-  const play = new Simulation(prepared, seed);
-  play.runTo();
-  return play.document();
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo();
+  return simulation.document();
 };
 
-test('it stands before time zero, runs to an instant and to the end, and no further', () => {
-  const play = new Simulation(QUIET, 3);
-  expect(play.nowUs).toBeLessThan(0);
-  play.runTo(5 * SECOND_US);
-  expect(play.nowUs).toBe(5 * SECOND_US);
-  play.runTo(3600 * SECOND_US);
-  expect(play.nowUs).toBe(play.endUs);
-  expect(play.step()).toBe(false);
+test('starts before time zero, runs to a given instant, and stops at the end', () => {
+  const simulation = new Simulation(WITHOUT_ACTIONS, 3);
+  expect(simulation.nowUs).toBeLessThan(0);
+  simulation.runTo(5 * SECOND_US);
+  expect(simulation.nowUs).toBe(5 * SECOND_US);
+  simulation.runTo(3600 * SECOND_US);
+  expect(simulation.nowUs).toBe(simulation.endUs);
+  expect(simulation.step()).toBe(false);
 });
 
-test('event by event it comes to the same end', () => {
-  const play = new Simulation(EXAMPLE, 3);
+test('stepping event by event gives the same result as running to the end', () => {
+  const simulation = new Simulation(EXAMPLE, 3);
   let steps = 0;
-  while (play.step()) steps++;
+  while (simulation.step()) steps++;
   expect(steps).toBeGreaterThan(1000);
-  expect(play.document()).toEqual(documentOf(EXAMPLE, 3));
+  expect(simulation.document()).toEqual(documentOf(EXAMPLE, 3));
 });
 
-test('any node can be looked at: a server says its role, a sentinel whom it takes for the master', () => {
-  const play = new Simulation(QUIET, 3);
-  play.runTo(SECOND_US);
-  expect(play.look('redis-master')).toMatchObject([{ role: 'master', replicas: 2 }]);
-  expect(play.look('redis-sentinel-1')).toMatchObject([{ master: 'redis-master', sentinels: 2 }]);
-  play.do(KILL);
-  expect(play.look('redis-master')).toEqual([{ node: 'redis-master', down: true }]);
+test('`look` returns the role of a server and the master that a sentinel reports', () => {
+  const simulation = new Simulation(WITHOUT_ACTIONS, 3);
+  simulation.runTo(SECOND_US);
+  expect(simulation.look('redis-master')).toMatchObject([{ role: 'master', replicas: 2 }]);
+  expect(simulation.look('redis-sentinel-1')).toMatchObject([{ master: 'redis-master', sentinels: 2 }]);
+  simulation.do(KILL);
+  expect(simulation.look('redis-master')).toEqual([{ node: 'redis-master', down: true }]);
 });
 
-test('who subscribes hears every announcement, and when somebody acts', () => {
-  const play = new Simulation(QUIET, 3);
-  const heard: string[] = [];
-  play.bus.on('announce', ({ event }) => heard.push(event));
-  play.bus.on('acting', () =>
-    heard.push(play.look('redis-master').some((view) => 'down' in view) ? 'down' : 'up'),
+test('bus subscribers receive simulation events, and `acting` and `acted` around each action', () => {
+  const simulation = new Simulation(WITHOUT_ACTIONS, 3);
+  const received: string[] = [];
+  simulation.bus.on('announce', ({ event }) => received.push(event));
+  simulation.bus.on('acting', () =>
+    received.push(simulation.look('redis-master').some((view) => 'down' in view) ? 'down' : 'up'),
   );
-  play.bus.on('acted', () =>
-    heard.push(play.look('redis-master').some((view) => 'down' in view) ? 'down' : 'up'),
+  simulation.bus.on('acted', () =>
+    received.push(simulation.look('redis-master').some((view) => 'down' in view) ? 'down' : 'up'),
   );
-  play.runTo(SECOND_US);
-  heard.length = 0;
-  play.do(KILL);
-  expect(heard).toEqual(['up', 'down']);
-  play.runTo();
-  expect(heard).toContain('+switch-master');
+  simulation.runTo(SECOND_US);
+  received.length = 0;
+  simulation.do(KILL);
+  expect(received).toEqual(['up', 'down']);
+  simulation.runTo();
+  expect(received).toContain('+switch-master');
 });
 
-test('`at` is called before everything else of its instant', () => {
-  const play = new Simulation(EXAMPLE, 3);
+test('`at` calls back before all other events of its instant', () => {
+  const simulation = new Simulation(EXAMPLE, 3);
   const seen: [number, string | null][] = [];
   const look = () => {
-    const [view] = play.look('redis-master');
-    seen.push([play.nowUs, view !== undefined && 'role' in view ? view.role : null]);
+    const [view] = simulation.look('redis-master');
+    seen.push([simulation.nowUs, view !== undefined && 'role' in view ? view.role : null]);
   };
-  play.at(-1, look);
-  play.at(SECOND_US, look);
-  play.runTo();
+  simulation.at(-1, look);
+  simulation.at(SECOND_US, look);
+  simulation.runTo();
   expect(seen).toEqual([
     [-1, 'master'],
     [SECOND_US, null],
   ]);
 });
 
-test('what is done now or put at a later time is part of the scenario: played again from its seed, the document is the same', () => {
-  const play = new Simulation(QUIET, 3);
-  play.runTo(2 * SECOND_US);
-  play.add({ atUs: 40 * SECOND_US, verb: { do: 'start', target: ['redis-master'] } });
-  play.runTo(4 * SECOND_US);
-  play.do(KILL);
-  play.do({ do: 'command', target: ['redis-sentinel-1'], words: ['PING'] });
-  play.do({ do: 'pause', target: ['redis-sentinel-2'], forUs: 3 * SECOND_US });
-  play.runTo();
-  const document = play.document();
-  expect(document.actions.map(({ do: verb }) => verb)).toEqual([
+test('actions from `do` and `add` join the scenario, so a replay with the same seed gives the same result', () => {
+  const simulation = new Simulation(WITHOUT_ACTIONS, 3);
+  simulation.runTo(2 * SECOND_US);
+  simulation.add({ atUs: 40 * SECOND_US, verb: { do: 'start', target: ['redis-master'] } });
+  simulation.runTo(4 * SECOND_US);
+  simulation.do(KILL);
+  simulation.do({ do: 'command', target: ['redis-sentinel-1'], words: ['PING'] });
+  simulation.do({ do: 'pause', target: ['redis-sentinel-2'], forUs: 3 * SECOND_US });
+  simulation.runTo();
+  const document = simulation.document();
+  expect(document.actions.map(({ do: action }) => action)).toEqual([
     'kill',
     'command',
     'pause',
@@ -99,22 +99,22 @@ test('what is done now or put at a later time is part of the scenario: played ag
     'start',
   ]);
   expect(document.actions[1]!.reply).toBe('PONG');
-  expect(JSON.stringify(documentOf(play.prepared, 3))).toBe(JSON.stringify(document));
+  expect(JSON.stringify(documentOf(simulation.prepared, 3))).toBe(JSON.stringify(document));
 });
 
-test('a place in time is a scenario, a seed and an instant: whoever goes there again finds the same', () => {
-  const there = new Simulation(EXAMPLE, 3);
-  there.runTo(7 * SECOND_US);
-  const document = there.document();
-  there.runTo();
-  const again = new Simulation(there.prepared, 3);
+test('the same scenario, seed and instant give the same run result', () => {
+  const original = new Simulation(EXAMPLE, 3);
+  original.runTo(7 * SECOND_US);
+  const document = original.document();
+  original.runTo();
+  const again = new Simulation(original.prepared, 3);
   again.runTo(7 * SECOND_US);
   expect(JSON.stringify(again.document())).toBe(JSON.stringify(document));
   const short = { ...EXAMPLE, scenario: { ...EXAMPLE.scenario, durationUs: 7 * SECOND_US } };
   expect(JSON.stringify(documentOf(short, 3))).toBe(JSON.stringify(document));
 });
 
-test('another future is one more entry, and leaves the past alone', () => {
+test('extra timeline entries change only the events after them', () => {
   const early: TimelineEntry = { atUs: 0, verb: { do: 'pause', target: ['redis-master'], forUs: SECOND_US } };
   const asked: TimelineEntry = {
     atUs: 20 * SECOND_US,
@@ -130,18 +130,23 @@ test('another future is one more entry, and leaves the past alone', () => {
   expect(other.failovers).toHaveLength(1);
 });
 
-test('the past cannot be changed in place', () => {
-  const play = new Simulation(QUIET, 3);
-  play.runTo(2 * SECOND_US);
-  expect(() => play.add({ atUs: SECOND_US, verb: KILL })).toThrow('the past is changed by playing it again');
+test('`add` rejects an entry in the past', () => {
+  const simulation = new Simulation(WITHOUT_ACTIONS, 3);
+  simulation.runTo(2 * SECOND_US);
+  expect(() => simulation.add({ atUs: SECOND_US, verb: KILL })).toThrow(
+    'the past is changed by playing it again',
+  );
 });
 
-test('a pause that is over before the command ahead of it is through: it takes effect, and ends', () => {
+test('a pause that would end before the preceding command completes still starts and ends', () => {
   const timeline: TimelineEntry[] = [
     { atUs: 0, verb: { do: 'command', target: ['redis-master'], words: ['PING'] } },
     { atUs: 0, verb: { do: 'pause', target: ['redis-master'], forUs: 100 } },
   ];
-  const { actions, final } = documentOf({ ...QUIET, scenario: { ...QUIET.scenario, timeline } }, 3);
-  expect(actions.map(({ do: verb }) => verb)).toEqual(['command', 'pause', 'resume']);
+  const { actions, final } = documentOf(
+    { ...WITHOUT_ACTIONS, scenario: { ...WITHOUT_ACTIONS.scenario, timeline } },
+    3,
+  );
+  expect(actions.map(({ do: action }) => action)).toEqual(['command', 'pause', 'resume']);
   expect(final[0]).toMatchObject({ role: 'master' });
 });

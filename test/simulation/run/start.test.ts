@@ -1,14 +1,14 @@
-/** A run begins when the cluster is in sync, or says who is not, and why. */
+/** Checks that a run starts once the cluster is in sync, or reports which nodes are not and why. */
 import { expect, test } from 'vitest';
 import { final, play, told } from '../../support/play.ts';
 
-const NOTHING = [{ at: '1s', command: ['s1', 'PING'] }];
+const HARMLESS_TIMELINE = [{ at: '1s', command: ['s1', 'PING'] }];
 
-test('a master that loads for a quarter of an hour at its start: time zero waits, and writes are taken from then on', () => {
+test('time zero waits for a master that loads for a quarter of an hour, and writes succeed from then on', () => {
   const run = play({
     r1: ['appendonly yes', 'key-load-delay 2000', 'loading-process-events-interval-bytes 1024'],
     dataset: { keys: 400_000, valueBytes: 100 },
-    timeline: NOTHING,
+    timeline: HARMLESS_TIMELINE,
     durationS: 5,
   });
   expect(told(run, 'not-in-sync')).toEqual([]);
@@ -16,16 +16,16 @@ test('a master that loads for a quarter of an hour at its start: time zero waits
   expect(final(run, 'r3')).toMatchObject({ link: 'up' });
 });
 
-test('a replica without the password of its master: the run begins without it, and says why', () => {
+test('the run starts without a replica that lacks the master password, and reports the reason', () => {
   const run = play({
     redis: ['requirepass secret'],
     r2: ['masterauth secret'],
     clients: [],
-    timeline: NOTHING,
+    timeline: HARMLESS_TIMELINE,
     durationS: 5,
   });
-  const [late, ...others] = told(run, 'not-in-sync');
+  const [notInSync, ...others] = told(run, 'not-in-sync');
   expect(others).toEqual([]);
-  expect(late).toMatchObject({ t: 0, node: 'r3' });
-  expect(late!.message).toMatch(/the master refuses the password of this replica: NOAUTH/);
+  expect(notInSync).toMatchObject({ t: 0, node: 'r3' });
+  expect(notInSync!.message).toMatch(/the master refuses the password of this replica: NOAUTH/);
 });

@@ -1,10 +1,10 @@
-/** Every timeline verb does what it says, on 1 master, 2 replicas and 3 sentinels. */
+/** Tests every timeline action on 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { APP, final, play, told } from '../../support/play.ts';
 
 describe('processes', () => {
-  test('kill: connections are reset, the sentinels see it down after down-after', () => {
+  test('kill: the node is down, and the sentinels mark it as down after down-after', () => {
     const run = play({ timeline: [{ at: '0s', kill: 'r1' }] });
     expect(told(run, '+sdown')[0]!.t).toBeGreaterThan(5000);
     expect(final(run, 'r1')).toEqual({ node: 'r1', down: true });
@@ -14,18 +14,18 @@ describe('processes', () => {
     const quick = play({ timeline: [{ at: '0s', stop: 'r1' }], durationS: 12 });
     expect(told(quick, 'shutdown-requested', 'r1')).toHaveLength(1);
     expect(told(quick, 'exited', 'r1')[0]!.t).toBeLessThan(2000);
-    const hung = play({
+    const blocked = play({
       timeline: [
         { at: '0s', pause: 'r2' },
         { at: '1s', stop: 'r1' },
       ],
       durationS: 13,
     });
-    expect(told(hung, 'shutdown-waits', 'r1')).toHaveLength(1);
-    expect(final(hung, 'r1')).toEqual({ node: 'r1', down: true });
+    expect(told(blocked, 'shutdown-waits', 'r1')).toHaveLength(1);
+    expect(final(blocked, 'r1')).toEqual({ node: 'r1', down: true });
   });
 
-  test('start: a killed node comes back', () => {
+  test('start: restarts a killed node', () => {
     const run = play({
       timeline: [
         { at: '0s', kill: 'r3' },
@@ -36,9 +36,9 @@ describe('processes', () => {
     expect(final(run, 'r3')).toMatchObject({ role: 'replica', link: 'up' });
   });
 
-  test('pause with `for:` resumes by itself, and the run document says so', () => {
+  test('pause with `for:` resumes by itself, and the run result records both actions', () => {
     const run = play({ timeline: [{ at: '0s', pause: 'r1', for: '3s' }] });
-    expect(run.actions.map(({ t, do: verb, args }) => [t, verb, args])).toEqual([
+    expect(run.actions.map(({ t, do: action, args }) => [t, action, args])).toEqual([
       [0, 'pause', ['r1']],
       [3000, 'resume', ['r1']],
     ]);
@@ -47,7 +47,7 @@ describe('processes', () => {
     expect(told(run, '+sdown')).toEqual([]);
   });
 
-  test('power-off of a node that was sent a command: the reply stands, and with the power the command line is back', () => {
+  test('power-off: earlier command replies are kept, and commands work again after the restart', () => {
     const run = play({
       timeline: [
         { at: '0s', command: ['r2', 'PING'] },
@@ -63,7 +63,7 @@ describe('processes', () => {
   });
 
   test.each([['protected-mode yes'], ['bind 127.0.0.1 -::1']])(
-    '%s: nobody else is served, but a command at the node is (M-50)',
+    '%s: remote connections are refused, but a command at the node is served (M-50)',
     (line) => {
       const run = play({ redis: [line], timeline: [{ at: '0s', command: ['r1', 'PING'] }], durationS: 1 });
       expect(run.actions[0]!.reply).toBe('PONG');
@@ -72,7 +72,7 @@ describe('processes', () => {
     },
   );
 
-  test('power-off: the machine falls silent, and what was not synced is gone', () => {
+  test('power-off: the machine drops all packets, and unsynced data is lost', () => {
     const writes = { redis: ['appendonly yes', 'appendfsync everysec', 'save ""'] };
     const killed = play({
       ...writes,
@@ -99,14 +99,14 @@ describe('processes', () => {
 });
 
 describe('network', () => {
-  test('isolate and rejoin: the master is cut from everyone but a client beside it', () => {
+  test('isolate and rejoin: the master is partitioned from all but a client on its machine', () => {
     const pinned = { name: 'pinned', at: 'r1', connect: 'r1', write: '20ms' };
     const run = play({
       timeline: [{ at: '0s', isolate: '@master', for: '20s' }],
       clients: [APP, pinned],
       durationS: 40,
     });
-    expect(run.actions.map(({ do: verb, args }) => [verb, args])).toEqual([
+    expect(run.actions.map(({ do: action, args }) => [action, args])).toEqual([
       ['isolate', ['r1']],
       ['rejoin', ['r1']],
     ]);
@@ -115,7 +115,7 @@ describe('network', () => {
     expect(final(run, 'r1')).toMatchObject({ role: 'replica' });
   });
 
-  test('cut between two boxes, and heal of everything', () => {
+  test('cut partitions two host groups, and heal removes all partitions', () => {
     const run = play({
       boxes: { left: ['r1', 's1'], right: ['r2', 's2'] },
       timeline: [
@@ -124,21 +124,21 @@ describe('network', () => {
       ],
       durationS: 30,
     });
-    const seenBy = told(run, '+sdown').map(
+    const sdownEvents = told(run, '+sdown').map(
       ({ node, message }) => `${node} ${message.split(' ').slice(0, 2).join(' ')}`,
     );
-    expect(seenBy).toContain('s2 master mymaster');
-    expect(seenBy).toContain('s1 slave r2:6379');
+    expect(sdownEvents).toContain('s2 master mymaster');
+    expect(sdownEvents).toContain('s1 slave r2:6379');
     expect(told(run, '+odown')).toEqual([]);
     expect(told(run, '-sdown').length).toBe(told(run, '+sdown').length);
   });
 
-  test('cut-one-way: a sentinel that hears no answers sees the master down', () => {
+  test('cut-one-way: a sentinel that gets no replies marks the master as down', () => {
     const run = play({ timeline: [{ at: '0s', 'cut-one-way': [['r1'], ['s1']] }] });
     expect(told(run, '+sdown').map(({ node }) => node)).toEqual(['s1']);
   });
 
-  test('network: 300 ms more latency for ten seconds slow the writes down, then no more', () => {
+  test('network: a latency of 300 ms for ten seconds slows writes only during that time', () => {
     const run = play({
       timeline: [{ at: '0s', network: { latency: '300ms', between: [['app'], ['@master']] }, for: '10s' }],
       durationS: 20,
@@ -147,13 +147,13 @@ describe('network', () => {
     expect(Math.max(...run.clients[0]!.gaps.map(([, to]) => to))).toBeLessThan(11_500);
   });
 
-  test('network: loss shows as retransmissions, not as errors', () => {
+  test('network: packet loss causes retransmission delays, but no lost writes', () => {
     const run = play({ timeline: [{ at: '0s', network: { loss: 0.05 } }], durationS: 20 });
     expect(run.clients[0]!.gaps.length).toBeGreaterThan(0);
     expect(run.clients[0]!.lost!.count).toBe(0);
   });
 
-  test('names: a name that does not resolve keeps a restarted replica away', () => {
+  test('names: a restarted replica cannot sync while the hostname of its master does not resolve', () => {
     const run = play({
       timeline: [
         { at: '0s', names: { unresolvable: ['r1'] }, for: '10s' },
@@ -170,7 +170,7 @@ describe('network', () => {
 });
 
 describe('commands, clocks and disks', () => {
-  test('command: the reply stands in the run document, an error as its text', () => {
+  test('command: the run result records the reply, and an error as its message', () => {
     const run = play({
       timeline: [
         { at: '0s', command: ['s1', 'SENTINEL', 'CKQUORUM', 'mymaster'] },
@@ -191,13 +191,13 @@ describe('commands, clocks and disks', () => {
     expect(info).toMatch(/^# Keyspace\r\n(db0:keys=\d+,expires=0,avg_ttl=0\r\n)?$/);
   });
 
-  test('clock: a jump of three seconds puts a sentinel into TILT for thirty (S-TILT-1, S-TILT-3)', () => {
+  test('clock: a jump of three seconds puts a sentinel into TILT for thirty seconds (S-TILT-1, S-TILT-3)', () => {
     const run = play({ timeline: [{ at: '0s', clock: { node: 's1', by: '3s' } }], durationS: 40 });
     expect(told(run, '+tilt').map(({ node }) => node)).toEqual(['s1']);
     expect(told(run, '-tilt')[0]!.t).toBeGreaterThan(30_000);
   });
 
-  test('disk: full makes writes and PING fail, so the master is failed over (R-AOF-5)', () => {
+  test('disk: a full disk makes writes and PING fail, so the master is failed over (R-AOF-5)', () => {
     const run = play({
       redis: ['appendonly yes'],
       timeline: [{ at: '0s', disk: { node: 'r1', full: true } }],
@@ -225,7 +225,7 @@ describe('commands, clocks and disks', () => {
     expect(keys).toBeLessThan(acked / 2);
   });
 
-  test('@leader and @replicas are looked up when the entry is carried out', () => {
+  test('@leader and @replicas are resolved when the entry is applied', () => {
     const run = play({
       timeline: [
         { at: '0s', kill: 'r1' },

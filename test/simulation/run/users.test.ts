@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { final, play, told } from '../../support/play.ts';
 
-const WATCHES =
+const SENTINEL_COMMANDS =
   '+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill';
-const users = (watchman: string) => [
+const aclConfig = (sentinelRules: string) => [
   'user default off',
   'user app on >app ~cal:* &cal:* +@all -@admin -@dangerous',
   'user copy on >copy +psync +replconf +ping',
-  `user watchman on >watch ${watchman}`,
+  `user watchman on >watch ${sentinelRules}`,
   'masteruser copy',
   'masterauth copy',
 ];
@@ -15,9 +15,9 @@ const APP = { name: 'app', discover: 'sentinel', write: '50ms', user: 'app', pas
 const SENTINEL = ['sentinel auth-user mymaster watchman', 'sentinel auth-pass mymaster watch'];
 const crash = { at: '0s', kill: 'r1' };
 
-test('1 master, 2 replicas, 3 sentinels, a user for each: a failover as without users', () => {
+test('a failover works with separate ACL users for clients, replicas and sentinels', () => {
   const run = play({
-    redis: users(`allchannels ${WATCHES}`),
+    redis: aclConfig(`allchannels ${SENTINEL_COMMANDS}`),
     sentinel: SENTINEL,
     clients: [APP],
     timeline: [crash],
@@ -26,14 +26,24 @@ test('1 master, 2 replicas, 3 sentinels, a user for each: a failover as without 
   expect(final(run, 'r1')).not.toMatchObject({ role: 'master' });
 });
 
-test('sentinels without the right name see a healthy master as down', () => {
+test('sentinels without auth-user mark a healthy master as down', () => {
   const sentinel = ['sentinel auth-pass mymaster watch'];
-  const run = play({ redis: users(`allchannels ${WATCHES}`), sentinel, clients: [APP], timeline: [] });
+  const run = play({
+    redis: aclConfig(`allchannels ${SENTINEL_COMMANDS}`),
+    sentinel,
+    clients: [APP],
+    timeline: [],
+  });
   expect(told(run, '+sdown').length).toBeGreaterThan(0);
   expect(told(run, '+switch-master')).toEqual([]);
 });
 
-test('without the hello channel the sentinels never find each other', () => {
-  const run = play({ redis: users(WATCHES), sentinel: SENTINEL, clients: [APP], timeline: [crash] });
+test('no failover happens if the sentinel user may not use the hello channel', () => {
+  const run = play({
+    redis: aclConfig(SENTINEL_COMMANDS),
+    sentinel: SENTINEL,
+    clients: [APP],
+    timeline: [crash],
+  });
   expect(told(run, '+switch-master')).toEqual([]);
 });

@@ -17,7 +17,7 @@ const TEXT = JSON.stringify({
   duration: '20s',
 });
 
-test('1 master, 2 replicas, 3 sentinels of Redis 5: host names are addresses from the start on', () => {
+test('Redis 5 sentinels resolve hostnames once at start-up and can fail over', () => {
   const scenario = parseScenario(TEXT, 'old.yaml');
   const { deployment } = scenario;
   const sentinels = deployment.sentinels.map((node) => ({

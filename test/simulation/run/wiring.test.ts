@@ -1,4 +1,6 @@
-/** Clusters whose nodes reach each other otherwise than on one flat net. */
+/**
+ * Tests clusters that are not on one flat network: shared machines, published ports and separate networks.
+ */
 import { describe, expect, test } from 'vitest';
 import { fromTheStart, type RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
@@ -6,7 +8,7 @@ import { topologyValue } from '../../../src/input/load/topologyText.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { final, told } from '../../support/play.ts';
 
-interface Plan {
+interface TopologySpec {
   readonly redis: Readonly<Record<string, readonly string[]>>;
   readonly sentinels: Readonly<Record<string, readonly string[]>>;
   readonly wiring: object;
@@ -14,7 +16,7 @@ interface Plan {
   readonly durationS?: number;
 }
 
-const scenarioOf = ({ redis, sentinels, wiring, timeline, durationS = 20 }: Plan) =>
+const scenarioOf = ({ redis, sentinels, wiring, timeline, durationS = 20 }: TopologySpec) =>
   parseScenario(
     JSON.stringify({
       topology: { redis, sentinels, wiring },
@@ -24,7 +26,7 @@ const scenarioOf = ({ redis, sentinels, wiring, timeline, durationS = 20 }: Plan
     }),
     's.yaml',
   );
-const play = (plan: Plan): RunDocument =>
+const runTopology = (plan: TopologySpec): RunDocument =>
   simulate({ scenario: scenarioOf(plan), isDeployment: false, path: '' }, 1).document;
 
 const monitor = (host: string, port = 6379, ...more: readonly string[]) => [
@@ -34,13 +36,13 @@ const monitor = (host: string, port = 6379, ...more: readonly string[]) => [
   'sentinel failover-timeout jobs 10000',
 ];
 
-const promoted = ({ failovers }: RunDocument) => failovers.flatMap(({ to }) => to ?? []);
-/** Everything that a run says of nodes, without what nodes answered. */
-const saidOf = ({ events, final: views, actions }: RunDocument) =>
+const promotedReplicas = ({ failovers }: RunDocument) => failovers.flatMap(({ to }) => to ?? []);
+/** Returns the parts of a run result that mention nodes as JSON, without command replies. */
+const nodeMentionsOf = ({ events, final: views, actions }: RunDocument) =>
   JSON.stringify([events, views, actions.map(({ args }) => args)]);
 const ADDRESS = /\d+\.\d+\.\d+\.\d+/;
 
-const ON_ONE_HOST: Plan = {
+const ON_ONE_HOST: TopologySpec = {
   redis: {
     m: ['port 6379'],
     r1: ['port 6380', 'replicaof 127.0.0.1 6379'],
@@ -55,24 +57,27 @@ const ON_ONE_HOST: Plan = {
 };
 
 describe('1 master, 2 replicas and 3 sentinels on one machine', () => {
-  test('the master is killed: the others go on, one takes over, and all are called by name', () => {
-    const run = play(ON_ONE_HOST);
-    const [winner] = promoted(run);
+  test('killing the master promotes a replica, and the run result uses node names instead of addresses', () => {
+    const run = runTopology(ON_ONE_HOST);
+    const [winner] = promotedReplicas(run);
     expect(['r1', 'r2']).toContain(winner);
     expect(final(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
     expect(final(run, 'm')).toMatchObject({ down: true });
     expect(run.clients[0]).toMatchObject({ lost: { count: 0 } });
-    expect(saidOf(run)).not.toMatch(ADDRESS);
+    expect(nodeMentionsOf(run)).not.toMatch(ADDRESS);
   });
 
-  test('its replicas are seen at 127.0.0.1, each with its own port', () => {
-    const run = play({ ...ON_ONE_HOST, timeline: [{ at: '1s', command: ['m', 'INFO', 'replication'] }] });
+  test('the master lists its replicas at 127.0.0.1, each with its own port', () => {
+    const run = runTopology({
+      ...ON_ONE_HOST,
+      timeline: [{ at: '1s', command: ['m', 'INFO', 'replication'] }],
+    });
     const ports = String(run.actions[0]!.reply).matchAll(/ip=127\.0\.0\.1,port=(\d+),state=online/g);
     expect([...ports].map(([, port]) => port).sort()).toEqual(['6380', '6381']);
   });
 
-  test('who is cut off takes all with it: they still reach each other', () => {
-    const run = play({ ...ON_ONE_HOST, timeline: [{ at: '0s', isolate: 'm' }] });
+  test('isolating one node isolates the whole machine, and its nodes still reach each other', () => {
+    const run = runTopology({ ...ON_ONE_HOST, timeline: [{ at: '0s', isolate: 'm' }] });
     expect(run.actions[0]!.args).toEqual(['m', 'r1', 'r2', 's1', 's2', 's3']);
     expect(told(run, '+sdown')).toEqual([]);
     expect(final(run, 'r1')).toMatchObject({ master: 'm', link: 'up' });
@@ -80,18 +85,18 @@ describe('1 master, 2 replicas and 3 sentinels on one machine', () => {
 });
 
 const HOST = '192.168.20.5';
-const announcing = (port: number, who: 'replica-' | 'sentinel ') => [
-  `${who}announce-ip ${HOST}`,
-  `${who}announce-port ${port}`,
+const announceLines = (port: number, prefix: 'replica-' | 'sentinel ') => [
+  `${prefix}announce-ip ${HOST}`,
+  `${prefix}announce-port ${port}`,
 ];
 
-describe('1 master, 2 replicas and 3 sentinels that know each other by published ports of the host', () => {
-  const sentinel = (port: number) => monitor(HOST, 7001, ...announcing(port, 'sentinel '));
-  const plan: Plan = {
+describe('1 master, 2 replicas and 3 sentinels that reach each other through published ports of the host', () => {
+  const sentinel = (port: number) => monitor(HOST, 7001, ...announceLines(port, 'sentinel '));
+  const plan: TopologySpec = {
     redis: {
-      m: announcing(7001, 'replica-'),
-      r1: [`replicaof ${HOST} 7001`, ...announcing(7002, 'replica-')],
-      r2: [`replicaof ${HOST} 7001`, ...announcing(7003, 'replica-')],
+      m: announceLines(7001, 'replica-'),
+      r1: [`replicaof ${HOST} 7001`, ...announceLines(7002, 'replica-')],
+      r2: [`replicaof ${HOST} 7001`, ...announceLines(7003, 'replica-')],
     },
     sentinels: { s1: sentinel(7004), s2: sentinel(7005), s3: sentinel(7006) },
     wiring: {
@@ -101,21 +106,21 @@ describe('1 master, 2 replicas and 3 sentinels that know each other by published
     },
   };
 
-  test('what they announce leads back to them: one takes over, and all are called by name', () => {
-    const run = play(plan);
-    const [winner] = promoted(run);
+  test('with correct announced addresses a replica is promoted, and the run result uses node names', () => {
+    const run = runTopology(plan);
+    const [winner] = promotedReplicas(run);
     expect(['r1', 'r2']).toContain(winner);
     expect(final(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
-    expect(saidOf(run)).not.toMatch(ADDRESS);
+    expect(nodeMentionsOf(run)).not.toMatch(ADDRESS);
   });
 
-  test('a topology that is written out plays the same', () => {
-    const written = topologyValue(scenarioOf(plan).deployment) as unknown as Plan;
-    expect(play({ ...plan, ...written })).toEqual(play(plan));
+  test('a serialized topology gives the same run', () => {
+    const serialized = topologyValue(scenarioOf(plan).deployment) as unknown as TopologySpec;
+    expect(runTopology({ ...plan, ...serialized })).toEqual(runTopology(plan));
   });
 
-  test('replicas that do not say where they are have the address of the gateway: none is promoted', () => {
-    const silent = {
+  test('replicas that announce no address appear at the gateway address, and none is promoted', () => {
+    const unannounced = {
       m: [],
       r1: ['port 6380', `replicaof ${HOST} 7001`],
       r2: ['port 6381', `replicaof ${HOST} 7001`],
@@ -124,17 +129,17 @@ describe('1 master, 2 replicas and 3 sentinels that know each other by published
       { at: '-1s', command: ['m', 'INFO', 'replication'] },
       { at: '0s', kill: 'm' },
     ];
-    const run = play({ ...plan, redis: silent, timeline });
+    const run = runTopology({ ...plan, redis: unannounced, timeline });
     expect(run.actions[0]!.reply).toMatch(/ip=172\.18\.0\.1,port=6380,state=online/);
-    expect(promoted(run)).toEqual([]);
+    expect(promotedReplicas(run)).toEqual([]);
     expect(told(run, '-failover-abort-no-good-slave')).not.toEqual([]);
   });
 
-  test('if that port of the gateway is published for the master, it seems its own replica, and is demoted (S-ROLE-5)', () => {
-    const silent = { m: [], r1: [`replicaof ${HOST} 7001`], r2: [`replicaof ${HOST} 7001`] };
+  test('if that gateway port is published for the master, it appears as its own replica and is demoted (S-ROLE-5)', () => {
+    const unannounced = { m: [], r1: [`replicaof ${HOST} 7001`], r2: [`replicaof ${HOST} 7001`] };
     const published = { [`${HOST}:7001`]: 'm', '172.18.0.1:6379': 'm' };
     const sentinels = { s1: monitor(HOST, 7001), s2: monitor(HOST, 7001), s3: monitor(HOST, 7001) };
-    const run = play({ redis: silent, sentinels, wiring: { published }, timeline: [] });
+    const run = runTopology({ redis: unannounced, sentinels, wiring: { published }, timeline: [] });
     const demotion = fromTheStart(run).find(({ event }) => event === '+convert-to-slave');
     expect(demotion?.message).toBe('slave m:6379 m 6379 @ jobs m 7001');
   });
@@ -152,26 +157,29 @@ describe('1 master, 1 replica and 3 sentinels', () => {
       { addresses: { m: '172.18.0.9' }, networks: { back: ['m', 'r'], front: ['s1', 's2', 's3'] } },
       'm',
     ],
-  ])('%s: they run, watch nothing and never fail over', (_, host, wiring, named) => {
-    const run = play({ redis, sentinels: three(monitor(host)), wiring });
-    expect(promoted(run)).toEqual([]);
-    expect(final(run, 's1')).toMatchObject({ master: named, replicas: 0, sentinels: 0 });
-    expect(final(run, 's1')).toHaveProperty('flags', expect.arrayContaining(['s_down']));
-    expect(final(run, 'r')).toMatchObject({ master: 'm' });
-  });
+  ])(
+    '%s: the sentinels run, never reach the master and never fail over',
+    (_, host, wiring, reportedMaster) => {
+      const run = runTopology({ redis, sentinels: three(monitor(host)), wiring });
+      expect(promotedReplicas(run)).toEqual([]);
+      expect(final(run, 's1')).toMatchObject({ master: reportedMaster, replicas: 0, sentinels: 0 });
+      expect(final(run, 's1')).toHaveProperty('flags', expect.arrayContaining(['s_down']));
+      expect(final(run, 'r')).toMatchObject({ master: 'm' });
+    },
+  );
 
-  const sayingTheyAre = (host: string) =>
-    play({
+  const runWithAnnounceIp = (host: string) =>
+    runTopology({
       redis,
       sentinels: three(monitor('m', 6379, 'sentinel resolve-hostnames yes', `sentinel announce-ip ${host}`)),
       wiring: {},
     });
 
-  test('all announce the address of one of them: two can still agree (S-HELLO-7)', () => {
-    expect(promoted(sayingTheyAre('s1'))).toEqual(['r']);
+  test('if all sentinels announce the address of one of them, two can still agree (S-HELLO-7)', () => {
+    expect(promotedReplicas(runWithAnnounceIp('s1'))).toEqual(['r']);
   });
 
-  test('all announce the master’s address: nobody can be asked, and nobody takes over (S-HELLO-7)', () => {
-    expect(promoted(sayingTheyAre('m'))).toEqual([]);
+  test('if all sentinels announce the address of the master, they cannot reach each other and no failover happens (S-HELLO-7)', () => {
+    expect(promotedReplicas(runWithAnnounceIp('m'))).toEqual([]);
   });
 });

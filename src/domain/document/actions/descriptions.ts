@@ -11,25 +11,25 @@ import type { RunAction } from '../runDocument.ts';
 export type Groups = readonly (readonly string[])[];
 
 export interface ActionDescription<V extends Action> {
-  /** The arguments recorded in a run result. Default: the names of the first group. */
-  told?(verb: V, groups: Groups): RunAction['args'];
+  /** Returns the arguments to record in a run result. Default: the names of the first group. */
+  told?(action: V, groups: Groups): RunAction['args'];
   /** The action also affects the other nodes on the machines of its targets. */
   readonly isOnMachines?: true;
-  /** The action as an instruction, such as `kill r1 (SIGKILL)`. */
-  order(verb: V): string;
+  /** Formats the action as an instruction, such as `kill r1 (SIGKILL)`. */
+  order(action: V): string;
   readonly means: readonly [Meaning, ...Meaning[]];
 }
 
 const between = ([left, right]: Groups, link: string) => `${list(left!)} ${link} ${list(right!)}`;
 
-function cutRow<V extends ActionOf<'cut' | 'cut-one-way'>>(
-  order: (verb: V) => string,
+function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
+  instruction: (action: V) => string,
   meaning: Pick<Meaning, 'happens' | 'brief'>,
 ): ActionDescription<V> {
   return {
     told: (_, groups) => groups,
     isOnMachines: true,
-    order,
+    order: instruction,
     means: [{ effect: 'fault', endedBy: 'heal', meanwhile: 'was cut off', ...meaning }],
   };
 }
@@ -106,11 +106,11 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     order: ({ target }) => `rejoin ${list(target)}`,
     means: [{ effect: 'repair', happens: 'reaches everyone again', brief: 'rejoins' }],
   },
-  cut: cutRow(({ groups }) => `cut ${between(groups, 'from')}`, {
+  cut: cutDescription(({ groups }) => `cut ${between(groups, 'from')}`, {
     happens: 'cut off, silently',
     brief: 'cut',
   }),
-  'cut-one-way': cutRow(({ groups }) => `cut the way from ${between(groups, 'to')}`, {
+  'cut-one-way': cutDescription(({ groups }) => `cut the way from ${between(groups, 'to')}`, {
     happens: 'cut off in one direction, silently',
     brief: 'cut-one',
   }),
@@ -134,7 +134,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     isOnMachines: true,
     order({ between: groups, conditions }) {
       const where = groups === null ? '' : ` between ${between(groups, 'and')}`;
-      return `network${where}: ${conditionsWords(conditions)}`;
+      return `network${where}: ${conditionsText(conditions)}`;
     },
     means: [{ effect: 'change', happens: 'the network changes', brief: 'network' }],
   },
@@ -204,17 +204,17 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
 };
 
-function conditionsWords({ latencyUs, jitterUs, lossPerMillion }: LinkConditions): string {
-  const words: string[] = [];
-  if (latencyUs !== undefined) words.push(`latency ${durationText(latencyUs)}`);
-  if (jitterUs !== undefined) words.push(`jitter ${durationText(jitterUs)}`);
-  if (lossPerMillion !== undefined) words.push(`loss ${lossPerMillion / 10_000} %`);
-  return words.join(', ');
+function conditionsText({ latencyUs, jitterUs, lossPerMillion }: LinkConditions): string {
+  const parts: string[] = [];
+  if (latencyUs !== undefined) parts.push(`latency ${durationText(latencyUs)}`);
+  if (jitterUs !== undefined) parts.push(`jitter ${durationText(jitterUs)}`);
+  if (lossPerMillion !== undefined) parts.push(`loss ${lossPerMillion / 10_000} %`);
+  return parts.join(', ');
 }
 
-export const descriptionOf = (verb: Action) => ACTION_DESCRIPTIONS[verb.do] as ActionDescription<Action>;
+export const descriptionOf = (action: Action) => ACTION_DESCRIPTIONS[action.do] as ActionDescription<Action>;
 
-/** What a run document says of a verb that was done to these. */
-export function argumentsOf(verb: Action, groups: Groups): RunAction['args'] {
-  return descriptionOf(verb).told?.(verb, groups) ?? groups[0] ?? [];
+/** Returns the arguments that a run result records for an action applied to these groups. */
+export function argumentsOf(action: Action, groups: Groups): RunAction['args'] {
+  return descriptionOf(action).told?.(action, groups) ?? groups[0] ?? [];
 }
