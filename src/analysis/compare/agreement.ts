@@ -1,20 +1,22 @@
-/** When what a simulation shows agrees with what was recorded. */
+/** Statistical criteria for whether a simulated measure agrees with the recorded one. */
 import { median } from '../../domain/metrics/quantile.ts';
 import { fisherExact, ksExact, ksStatistic } from './exactTests.ts';
 
-/** Tests reject at this level. */
-const LEVEL = 0.01;
-/** What no recording shows may occur in this share of simulated runs. */
-const UNRECORDED_SHARE = 0.1;
-const SHARE_TOLERANCE = 0.05;
+/** Significance level of the Fisher and Kolmogorov-Smirnov tests. */
+const SIGNIFICANCE_LEVEL = 0.01;
+/** Maximum share of simulated runs that may have a measure that no recording has. */
+const MAX_UNRECORDED_SHARE = 0.1;
+const RELATIVE_SHIFT_TOLERANCE = 0.05;
 
-/** What a measure counts in. `ms`: a time or a length; `count`: how often; `lost`: writes. */
+/** Unit of a measure. `ms`: a time or duration; `count`: a number of occurrences; `lost`: lost writes. */
 export type Unit = 'ms' | 'count' | 'lost';
 
-/** The common shift that is allowed at least; a unit without one is compared as it is. */
-const LEAST_SHIFT: Record<Unit, number> = { ms: 100, lost: 3, count: 0 };
+/**
+ * Shift of the simulated values that is always allowed, per unit. 0 means that values are compared unshifted.
+ */
+const MIN_SHIFT_TOLERANCE: Record<Unit, number> = { ms: 100, lost: 3, count: 0 };
 
-/** The values of a measure in those runs in which it occurs. */
+/** The values of a measure, one for each run in which the measure occurs, and the total number of runs. */
 export interface Sample {
   readonly values: readonly number[];
   readonly runs: number;
@@ -22,12 +24,12 @@ export interface Sample {
 
 export interface Agreement {
   readonly agrees: boolean;
-  /** What decided: how often it occurs, that it is new, or its values. */
+  /** The deciding criterion: how often the measure occurs, its absence from all recordings, or its values. */
   readonly by: 'occurrence' | 'unrecorded' | 'values';
   readonly fisherP: number;
-  /** Null where there are no values to compare. */
+  /** P-value of the Kolmogorov-Smirnov test. Null if no values were compared. */
   readonly ksP: number | null;
-  /** What was added to the simulated values, in their unit. */
+  /** Offset added to the simulated values before the test, in the measure's unit. */
   readonly shift: number;
 }
 
@@ -35,49 +37,57 @@ function ascending(values: readonly number[]): number[] {
   return [...values].sort((a, b) => a - b);
 }
 
-/** Judges one measure by how often it occurs and by its values. */
+/**
+ * Tests whether a measure occurs equally often and has the same distribution in recorded and simulated runs.
+ */
 export function judge(unit: Unit, recorded: Sample, simulated: Sample): Agreement {
-  const theirs = recorded.values.length;
-  const ours = simulated.values.length;
-  const fisherP = fisherExact(theirs, recorded.runs, ours, simulated.runs);
+  const recordedCount = recorded.values.length;
+  const simulatedCount = simulated.values.length;
+  const fisherP = fisherExact(recordedCount, recorded.runs, simulatedCount, simulated.runs);
   const verdict = (agrees: boolean, by: Agreement['by']): Agreement => {
     return { agrees, by, fisherP, ksP: null, shift: 0 };
   };
-  if (fisherP <= LEVEL) return verdict(false, 'occurrence');
-  if (theirs === 0 && ours > UNRECORDED_SHARE * simulated.runs) return verdict(false, 'unrecorded');
-  if (theirs === 0 || ours === 0) return verdict(true, 'occurrence');
+  if (fisherP <= SIGNIFICANCE_LEVEL) return verdict(false, 'occurrence');
+  if (recordedCount === 0 && simulatedCount > MAX_UNRECORDED_SHARE * simulated.runs)
+    return verdict(false, 'unrecorded');
+  if (recordedCount === 0 || simulatedCount === 0) return verdict(true, 'occurrence');
   const { p, shift } = compareValues(ascending(recorded.values), ascending(simulated.values), unit);
-  return { agrees: p > LEVEL, by: 'values', fisherP, ksP: p, shift };
+  return { agrees: p > SIGNIFICANCE_LEVEL, by: 'values', fisherP, ksP: p, shift };
 }
 
-interface Fit {
+interface ValueFit {
   readonly p: number;
   readonly shift: number;
 }
 
-/** Values as they are where that is enough, otherwise after the best common shift. */
-function compareValues(recorded: readonly number[], simulated: readonly number[], unit: Unit): Fit {
-  const plain = ksExact(recorded, simulated);
-  const least = LEAST_SHIFT[unit];
-  if (plain > LEVEL || least === 0) return { p: plain, shift: 0 };
-  const most = Math.max(least, Math.abs(median(recorded)) * SHARE_TOLERANCE);
-  const shift = bestShift(recorded, simulated, most);
-  return { p: ksExact(recorded, shifted(simulated, shift)), shift };
+/** Tests the values unshifted first and, if that fails, again after the best allowed shift. */
+function compareValues(recorded: readonly number[], simulated: readonly number[], unit: Unit): ValueFit {
+  const unshiftedP = ksExact(recorded, simulated);
+  const minTolerance = MIN_SHIFT_TOLERANCE[unit];
+  if (unshiftedP > SIGNIFICANCE_LEVEL || minTolerance === 0) return { p: unshiftedP, shift: 0 };
+  const maxShift = Math.max(minTolerance, Math.abs(median(recorded)) * RELATIVE_SHIFT_TOLERANCE);
+  const shift = bestShift(recorded, simulated, maxShift);
+  return { p: ksExact(recorded, shiftValues(simulated, shift)), shift };
 }
 
-function shifted(values: readonly number[], shift: number): number[] {
+function shiftValues(values: readonly number[], shift: number): number[] {
   return values.map((value) => value + shift);
 }
 
-/** The shift of at most `most` that brings the distributions closest: one that makes a value of each coincide, or none. */
-function bestShift(recorded: readonly number[], simulated: readonly number[], most: number): number {
+/**
+ * Finds the shift within ±`maxShift` that minimises the Kolmogorov-Smirnov distance. The candidates are zero,
+ * the two limits and every difference between a recorded and a simulated value.
+ */
+function bestShift(recorded: readonly number[], simulated: readonly number[], maxShift: number): number {
   let best = { shift: 0, distance: ksStatistic(recorded, simulated) };
   const shifts = new Set(
-    recorded.flatMap((theirs) => simulated.map((ours) => theirs - ours)).concat(most, -most),
+    recorded
+      .flatMap((recordedValue) => simulated.map((simulatedValue) => recordedValue - simulatedValue))
+      .concat(maxShift, -maxShift),
   );
   for (const shift of [...shifts].sort((a, b) => Math.abs(a) - Math.abs(b))) {
-    if (Math.abs(shift) > most) break;
-    const distance = ksStatistic(recorded, shifted(simulated, shift));
+    if (Math.abs(shift) > maxShift) break;
+    const distance = ksStatistic(recorded, shiftValues(simulated, shift));
     if (distance < best.distance) best = { shift, distance };
   }
   return best.shift;

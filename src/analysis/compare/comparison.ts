@@ -1,4 +1,4 @@
-/** Recorded runs against simulated ones, measure by measure. */
+/** Compares recorded runs with simulated runs, measure by measure. */
 import { type Agreement, judge, type Sample, type Unit } from './agreement.ts';
 import { measuresOf, recordedVocabulary } from './measures.ts';
 import type { Observed } from './observed.ts';
@@ -12,51 +12,59 @@ export interface ComparedMeasure {
   readonly agreement: Agreement;
 }
 
-/** One test in a hundred rejects by chance alone, so this share is asked for unless something else is said. */
+/**
+ * Default share of measures that must agree. It is below 1 because one test in a hundred rejects by chance.
+ */
 export const LEAST_SHARE = 0.97;
 
-/** The share of the measures that agree. */
+/** Returns the share of measures that agree, from 0 to 1; 1 if there are no measures. */
 export function shareThatAgrees(measures: readonly ComparedMeasure[]): number {
   const agreeing = measures.filter(({ agreement }) => agreement.agrees).length;
   return measures.length === 0 ? 1 : agreeing / measures.length;
 }
 
-/** Times of something; where no recording has it, that it occurs at all is the one thing to compare. */
-const TIMES: ReadonlySet<string> = new Set(['first', 'last']);
+/**
+ * Measure parts that are times. They are skipped if no recording has them: only the occurrence is compared
+ * then.
+ */
+const TIME_PARTS: ReadonlySet<string> = new Set(['first', 'last']);
 
-/** Compares every measure that occurs in a run of either side, in the order of the recordings. */
+/** Compares every measure that occurs in any recorded or simulated run, in the order of the recordings. */
 export function compareRuns(
   recordings: readonly Observed[],
   simulations: readonly Observed[],
 ): ComparedMeasure[] {
-  const told = recordedVocabulary(recordings);
-  const recorded = collect(recordings, told);
-  const simulated = collect(simulations, told);
+  const isRecordable = recordedVocabulary(recordings);
+  const recorded = collectMeasures(recordings, isRecordable);
+  const simulated = collectMeasures(simulations, isRecordable);
   return [...new Map([...recorded, ...simulated])].flatMap(([key, { subject, part, unit }]) => {
-    if (TIMES.has(part) && !recorded.has(key)) return [];
-    const theirs = { values: recorded.get(key)?.values ?? [], runs: recordings.length };
-    const ours = { values: simulated.get(key)?.values ?? [], runs: simulations.length };
-    const agreement = judge(unit, theirs, ours);
-    return [{ subject, part, unit, recorded: theirs, simulated: ours, agreement }];
+    if (TIME_PARTS.has(part) && !recorded.has(key)) return [];
+    const recordedSample = { values: recorded.get(key)?.values ?? [], runs: recordings.length };
+    const simulatedSample = { values: simulated.get(key)?.values ?? [], runs: simulations.length };
+    const agreement = judge(unit, recordedSample, simulatedSample);
+    return [{ subject, part, unit, recorded: recordedSample, simulated: simulatedSample, agreement }];
   });
 }
 
-interface Collected {
+interface MeasureValues {
   readonly subject: string;
   readonly part: string;
   readonly unit: Unit;
   readonly values: number[];
 }
 
-function collect(runs: readonly Observed[], told: (event: string) => boolean): Map<string, Collected> {
-  const collected = new Map<string, Collected>();
+function collectMeasures(
+  runs: readonly Observed[],
+  isRecordable: (event: string) => boolean,
+): Map<string, MeasureValues> {
+  const collected = new Map<string, MeasureValues>();
   for (const run of runs) {
-    const heard = { ...run, events: run.events.filter(({ event }) => told(event)) };
-    for (const { subject, part, unit, value } of measuresOf(heard)) {
+    const filteredRun = { ...run, events: run.events.filter(({ event }) => isRecordable(event)) };
+    for (const { subject, part, unit, value } of measuresOf(filteredRun)) {
       const key = `${subject} ${part}`;
-      const known = collected.get(key);
-      if (known === undefined) collected.set(key, { subject, part, unit, values: [value] });
-      else known.values.push(value);
+      const existing = collected.get(key);
+      if (existing === undefined) collected.set(key, { subject, part, unit, values: [value] });
+      else existing.values.push(value);
     }
   }
   return collected;

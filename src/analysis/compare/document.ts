@@ -1,4 +1,6 @@
-/** Run documents as they are compared: simulated ones, recorded ones, and those of older recorders. */
+/**
+ * Converts run results (simulated, recorded, or written by older recorders) into the form that is compared.
+ */
 import * as z from 'zod';
 import { type RefusalsOfKind, refusalsByKind } from '../../domain/document/refusals.ts';
 import { fromTheStart } from '../../domain/document/runDocument.ts';
@@ -7,74 +9,80 @@ import { runDocumentSchema } from '../../input/recordings/dialects.ts';
 import { interchangeableNodes } from './interchangeable.ts';
 import type { Observed, ObservedClient, Refusals } from './observed.ts';
 
-/** The parts of a run document that are compared; everything else is ignored. */
+/** Schema of the parts of a run result that are compared; all other fields are ignored. */
 export const comparedDocument = runDocumentSchema
   .pick({ startUp: true, events: true, clients: true, final: true })
   .extend({ durationMs: z.number() });
 
 export type ComparedDocument = z.infer<typeof comparedDocument>;
 type Client = ComparedDocument['clients'][number];
-type Final = ComparedDocument['final'][number];
+type FinalView = ComparedDocument['final'][number];
 
-/** Turns documents of one scenario into what is compared, in whole milliseconds as logs have them. */
+/**
+ * Normalises the run results of one scenario for comparison. Times are rounded down to whole milliseconds, as
+ * in logs.
+ */
 export class Observer {
   readonly #clientNames: readonly string[];
-  readonly #subjects: ReadonlyMap<string, string>;
-  readonly #isUndisturbed: boolean;
+  readonly #nodeLabels: ReadonlyMap<string, string>;
+  readonly #hasNoActions: boolean;
 
   constructor(scenario: Scenario) {
     this.#clientNames = scenario.clients.map(({ name }) => name);
-    this.#subjects = interchangeableNodes(scenario);
-    this.#isUndisturbed = scenario.timeline.length === 0;
+    this.#nodeLabels = interchangeableNodes(scenario);
+    this.#hasNoActions = scenario.timeline.length === 0;
   }
 
-  /** Recorders go on reading logs for a moment after the run's end. Clients without a name get that of the scenario's. */
+  /**
+   * Drops events after the end of the run, because recorders keep reading logs for a moment. An unnamed
+   * client takes the name of the scenario's client at the same index.
+   */
   observe({ startUp, events, clients, final, durationMs }: ComparedDocument): Observed {
     return {
-      events: (this.#isUndisturbed ? fromTheStart({ startUp, events }) : events)
+      events: (this.#hasNoActions ? fromTheStart({ startUp, events }) : events)
         .filter(({ t }) => t <= durationMs)
         .map(({ t, node, event, message }) => ({ t: Math.floor(t), node, event, message })),
       clients: clients.map((client, index) =>
-        observeClient(client, client.name ?? this.#clientNames[index] ?? `client${index}`, durationMs),
+        normalizeClient(client, client.name ?? this.#clientNames[index] ?? `client${index}`, durationMs),
       ),
-      finalFacts: finalFacts(final, this.#subjects),
+      finalFacts: finalFacts(final, this.#nodeLabels),
     };
   }
 }
 
-/** Recorders do not list a gap that is still open at the end. */
-function observeClient(client: Client, name: string, durationMs: number): ObservedClient {
+/** Drops a write gap that is still open at the end of the run, because recorders do not list such gaps. */
+function normalizeClient(client: Client, name: string, durationMs: number): ObservedClient {
   return {
     name,
     gaps: client.gaps
       .filter(([, to]) => to < durationMs)
       .map(([from, to]) => [Math.floor(from), Math.floor(to)]),
-    refusals: new Map([...refusalsByKind(client)].map(([kind, refusals]) => [kind, wholeMs(refusals)])),
+    refusals: new Map([...refusalsByKind(client)].map(([kind, refusals]) => [kind, toWholeMs(refusals)])),
     lost: client.lost?.count ?? null,
   };
 }
 
-function wholeMs({ count, at }: RefusalsOfKind): Refusals {
+function toWholeMs({ count, at }: RefusalsOfKind): Refusals {
   const [first, last] = at ?? [Number.NaN, Number.NaN];
   return { count, first: Math.floor(first), last: Math.floor(last) };
 }
 
-function finalFacts(final: readonly Final[], subjects: ReadonlyMap<string, string>): string[] {
-  const called = (name: string) => subjects.get(name) ?? name;
+function finalFacts(final: readonly FinalView[], nodeLabels: ReadonlyMap<string, string>): string[] {
+  const labelOf = (name: string) => nodeLabels.get(name) ?? name;
   const views = final.map((view) => ({ view, node: view.node ?? view.name ?? '' }));
   return views.flatMap(({ view, node }) => {
-    const several = views.filter((other) => other.node === node).length > 1;
-    const subject = several ? `${called(node)} ${view.name ?? ''}` : called(node);
-    return factsOf(view, called).map((fact) => `${subject} ${fact}`);
+    const hasSeveralViews = views.filter((other) => other.node === node).length > 1;
+    const subject = hasSeveralViews ? `${labelOf(node)} ${view.name ?? ''}` : labelOf(node);
+    return factsOf(view, labelOf).map((fact) => `${subject} ${fact}`);
   });
 }
 
-function factsOf(view: Final, called: (name: string) => string): string[] {
+function factsOf(view: FinalView, labelOf: (name: string) => string): string[] {
   if (view.down !== undefined && view.down !== false) return ['down'];
   const master = view.master ?? view.masterHost;
   const facts: Record<string, string | number | null | undefined> = {
     role: view.role === 'slave' ? 'replica' : view.role,
-    master: master == null ? null : called(master),
+    master: master == null ? null : labelOf(master),
     link: view.link,
     configEpoch: view.configEpoch,
     flags: typeof view.flags === 'string' ? view.flags : view.flags?.join(','),

@@ -1,12 +1,18 @@
-/** Nodes that nothing tells apart: chance alone decides which of them is promoted, or leads. */
+/**
+ * Groups nodes that are configured identically, so that chance alone decides which one is promoted or
+ * elected.
+ */
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 
-/** Node → what it is called in a comparison: its name, or `r2/r3` for one of several with one configuration that nobody names. */
+/**
+ * Maps each node to its label in a comparison. Nodes that have the same configuration and appear in neither
+ * the timeline nor the clients share a label such as `r2/r3`; any other node keeps its name.
+ */
 export function interchangeableNodes({ deployment, timeline, clients }: Scenario): Map<string, string> {
-  const named = JSON.stringify([timeline, clients]);
+  const referencesJson = JSON.stringify([timeline, clients]);
   const groups = new Map<string, string[]>();
   for (const { name, config } of [...deployment.redis, ...deployment.sentinels]) {
-    const key = named.includes(`"${name}"`) ? name : JSON.stringify(config);
+    const key = referencesJson.includes(`"${name}"`) ? name : JSON.stringify(config);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [name]);
     else group.push(name);

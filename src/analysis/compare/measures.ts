@@ -1,23 +1,23 @@
-/** What is compared: named numbers of one run. */
+/** Extracts the named numbers (measures) by which runs are compared. */
 import type { Unit } from './agreement.ts';
 import type { Observed, ObservedClient, ObservedEvent } from './observed.ts';
 
 export interface Measure {
-  /** An event, a client's view of something, or what nodes say at the end. */
+  /** The thing measured: an event, a client or one kind of its errors, or a final node state. */
   readonly subject: string;
-  /** What is measured of it: `count`, `first`, `longest gap`. */
+  /** The quantity measured, such as `count`, `first` or `longest gap`. */
   readonly part: string;
   readonly unit: Unit;
   readonly value: number;
 }
 
-type Note = (subject: string, part: string, unit: Unit, value: number) => void;
+type AddMeasure = (subject: string, part: string, unit: Unit, value: number) => void;
 
-/** Published at a level that default logs do not show (S-EVENT-1). */
-const UNLOGGED = new Set(['+role-change', '-role-change']);
+/** Events that are missing from logs at the default log level (S-EVENT-1). */
+const UNLOGGED_EVENTS = new Set(['+role-change', '-role-change']);
 
-/** The log lines that recordings have beside Sentinel's events. */
-const LOG_LINES: ReadonlySet<string> = new Set([
+/** Events parsed from ordinary log lines, which recordings contain in addition to Sentinel's events. */
+const LOG_LINE_EVENTS: ReadonlySet<string> = new Set([
   'next-failover-delay',
   'vote-received',
   'ready',
@@ -36,42 +36,49 @@ const LOG_LINES: ReadonlySet<string> = new Set([
 ]);
 
 export function isSentinelEvent(event: string): boolean {
-  return /^[+-]/.test(event) && !UNLOGGED.has(event);
+  return /^[+-]/.test(event) && !UNLOGGED_EVENTS.has(event);
 }
 
-/** `+sdown` of a master, a replica and a sentinel are different things, and so are the two roles. */
+/**
+ * Returns the label under which an event is counted. `+sdown` and `-sdown` are split by instance type
+ * (master, replica, Sentinel), and `role-changed` by the new role.
+ */
 export function labelOf({ event, message }: Pick<ObservedEvent, 'event' | 'message'>): string {
   return event.endsWith('sdown') || event === 'role-changed' ? `${event} ${message.split(' ')[0]}` : event;
 }
 
-/** Per event its count, first and last time; per client gaps, refusals and lost writes; how many nodes end how. */
+/**
+ * Returns the measures of a run: count, first and last time per event; write gaps, refused and lost writes
+ * per client; and the number of nodes in each final state.
+ */
 export function measuresOf({ events, clients, finalFacts }: Observed): Measure[] {
   const measures: Measure[] = [];
-  const note: Note = (subject, part, unit, value) => measures.push({ subject, part, unit, value });
+  const addMeasure: AddMeasure = (subject, part, unit, value) =>
+    measures.push({ subject, part, unit, value });
   for (const [label, times] of timesByLabel(events)) {
-    note(label, 'count', 'count', times.length);
-    note(label, 'first', 'ms', Math.min(...times));
-    note(label, 'last', 'ms', Math.max(...times));
+    addMeasure(label, 'count', 'count', times.length);
+    addMeasure(label, 'first', 'ms', Math.min(...times));
+    addMeasure(label, 'last', 'ms', Math.max(...times));
   }
-  for (const client of clients) measureClient(client, note);
+  for (const client of clients) measureClient(client, addMeasure);
   for (const fact of new Set(finalFacts)) {
-    note(`at the end ${fact}`, 'nodes', 'count', finalFacts.filter((other) => other === fact).length);
+    addMeasure(`at the end ${fact}`, 'nodes', 'count', finalFacts.filter((other) => other === fact).length);
   }
   return measures;
 }
 
-function measureClient({ name, gaps, refusals, lost }: ObservedClient, note: Note): void {
+function measureClient({ name, gaps, refusals, lost }: ObservedClient, addMeasure: AddMeasure): void {
   const lengths = gaps.map(([from, to]) => to - from);
-  note(`client ${name}`, 'gaps', 'count', lengths.length);
-  if (lengths.length > 0) note(`client ${name}`, 'longest gap', 'ms', Math.max(...lengths));
-  if (lost !== null) note(`client ${name}`, 'lost', 'lost', lost);
+  addMeasure(`client ${name}`, 'gaps', 'count', lengths.length);
+  if (lengths.length > 0) addMeasure(`client ${name}`, 'longest gap', 'ms', Math.max(...lengths));
+  if (lost !== null) addMeasure(`client ${name}`, 'lost', 'lost', lost);
   for (const [kind, { count, first, last }] of refusals) {
     const subject = `client ${name} ${kind}`;
-    note(subject, 'count', 'count', count);
-    // Some recorders count refusals and do not say when they came.
+    addMeasure(subject, 'count', 'count', count);
+    // Some recorders count refused writes without recording their times.
     if (Number.isNaN(first)) continue;
-    note(subject, 'first', 'ms', first);
-    note(subject, 'last', 'ms', last);
+    addMeasure(subject, 'first', 'ms', first);
+    addMeasure(subject, 'last', 'ms', last);
   }
 }
 
@@ -79,15 +86,18 @@ function timesByLabel(events: readonly ObservedEvent[]): Map<string, number[]> {
   const times = new Map<string, number[]>();
   for (const event of events) {
     const label = labelOf(event);
-    const known = times.get(label);
-    if (known === undefined) times.set(label, [event.t]);
-    else known.push(event.t);
+    const existing = times.get(label);
+    if (existing === undefined) times.set(label, [event.t]);
+    else existing.push(event.t);
   }
   return times;
 }
 
-/** Which events a set of recordings can show: Sentinel's, the usual log lines, and whatever else is in them. */
+/**
+ * Returns a predicate for the events that the recordings could contain: Sentinel events, the usual log lines,
+ * and any other event that occurs in a recording.
+ */
 export function recordedVocabulary(recordings: readonly Observed[]): (event: string) => boolean {
-  const seen = new Set(recordings.flatMap(({ events }) => events.map(({ event }) => event)));
-  return (event) => isSentinelEvent(event) || LOG_LINES.has(event) || seen.has(event);
+  const recordedEvents = new Set(recordings.flatMap(({ events }) => events.map(({ event }) => event)));
+  return (event) => isSentinelEvent(event) || LOG_LINE_EVENTS.has(event) || recordedEvents.has(event);
 }

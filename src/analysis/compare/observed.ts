@@ -1,6 +1,6 @@
-/** A run reduced to what recorded and simulated ones both have. */
+/** A run reduced to the data that both recordings and simulations provide. */
 
-/** Times in milliseconds relative to the scenario's time zero. */
+/** An event of a run; `t` is in milliseconds from the scenario's time zero. */
 export interface ObservedEvent {
   readonly t: number;
   readonly node: string;
@@ -11,9 +11,9 @@ export interface ObservedEvent {
 export interface ObservedClient {
   readonly name: string;
   readonly gaps: readonly (readonly [number, number])[];
-  /** Kind of refusal → how many, the first and the last. */
+  /** Refused writes by kind of error: their number and the times of the first and the last. */
   readonly refusals: ReadonlyMap<string, Refusals>;
-  /** Acknowledged writes that the master does not have at the end; null when there is no one master to ask. */
+  /** Number of acknowledged writes missing from the master at the end. Null if there is no single master. */
   readonly lost: number | null;
 }
 
@@ -26,19 +26,24 @@ export interface Refusals {
 export interface Observed {
   readonly events: readonly ObservedEvent[];
   readonly clients: readonly ObservedClient[];
-  /** What every node says of itself at the end (`r1 role replica`); interchangeable nodes have one name. */
+  /**
+   * The final state that each node reports, such as `r1 role replica`. Interchangeable nodes share one label.
+   */
   readonly finalFacts: readonly string[];
 }
 
-/** Kinds of things that a recording may not tell at all. */
+/** Which optional kinds of data the recordings contain. */
 export interface Coverage {
   readonly clients: boolean;
   readonly finalViews: boolean;
-  /** Log lines of the servers. */
+  /** Events from the logs of the Redis servers. */
   readonly redisEvents: boolean;
 }
 
-/** What some of the recordings tell. `servers`: the names of the Redis nodes. */
+/**
+ * Returns the kinds of data that at least one recording contains. `servers` holds the names of the Redis
+ * nodes.
+ */
 export function coverageOf(recordings: readonly Observed[], servers: ReadonlySet<string>): Coverage {
   return {
     clients: recordings.some(({ clients }) => clients.length > 0),
@@ -47,7 +52,7 @@ export function coverageOf(recordings: readonly Observed[], servers: ReadonlySet
   };
 }
 
-/** A run as recordings of this coverage would show it. */
+/** Removes from a run the kinds of data that the recordings lack. */
 export function restrict(run: Observed, coverage: Coverage, servers: ReadonlySet<string>): Observed {
   return {
     events: coverage.redisEvents ? run.events : run.events.filter(({ node }) => !servers.has(node)),

@@ -1,4 +1,4 @@
-/** Reads recorded runs from files, and checks that they are of the scenario. */
+/** Reads recorded runs from files and checks that they match the scenario. */
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { type Parsed, parsePieces } from '../../input/recordings/faults.ts';
@@ -12,8 +12,8 @@ const DURATION_TOLERANCE_MS = 1000;
 const SCENARIO_HINT = 'a scenario is named last, after all recordings';
 
 /**
- * All the recorded runs of the files, in their order, and warnings about them.
- * @throws InputError with what is wrong in all of them.
+ * Returns the recorded runs of all files in order, with any warnings.
+ * @throws InputError listing the errors of all files.
  */
 export function readRecordings(
   files: readonly string[],
@@ -33,34 +33,34 @@ export function readRecordings(
   return { documents: recordings.map(({ document }) => document), warnings: problems };
 }
 
-/** A recording of other nodes cannot be compared with the scenario's. */
+/** Reports an error if the recording has an event of a node that the scenario lacks. */
 function checkNodes(
   { document, piece }: Parsed<ComparedDocument>,
   nodes: readonly string[],
   problems: Problems,
 ): void {
-  const strange = document.events.findIndex(({ node }) => !nodes.includes(node));
-  if (strange < 0) return;
-  const { node } = document.events[strange]!;
-  addError(problems, piece.at(['events', strange, 'node']), 'the scenario has no such node', {
+  const unknownIndex = document.events.findIndex(({ node }) => !nodes.includes(node));
+  if (unknownIndex < 0) return;
+  const { node } = document.events[unknownIndex]!;
+  addError(problems, piece.at(['events', unknownIndex, 'node']), 'the scenario has no such node', {
     found: node,
     expected: `one of ${nodes.join(', ')}`,
     hint: suggestion(node, nodes) || 'name the nodes alike, in the recording or in the scenario',
   });
 }
 
-/** Final views and last occurrences depend on when a run ends. */
+/** Warns if the durations differ, because final states and last event times depend on when a run ends. */
 function checkDuration(
   { document, piece }: Parsed<ComparedDocument>,
   scenario: Scenario,
   problems: Problems,
 ): void {
   const { durationMs } = document;
-  const ours = scenario.durationUs / 1000;
-  if (Math.abs(durationMs - ours) <= DURATION_TOLERANCE_MS) return;
+  const scenarioMs = scenario.durationUs / 1000;
+  if (Math.abs(durationMs - scenarioMs) <= DURATION_TOLERANCE_MS) return;
   addWarning(problems, piece.at(['durationMs']), 'the recording and the scenario end at different times', {
     found: setting(Math.round(durationMs)),
-    expected: `about ${setting(ours)}`,
+    expected: `about ${setting(scenarioMs)}`,
     hint: `duration: ${Math.round(durationMs)}ms in the scenario`,
   });
 }

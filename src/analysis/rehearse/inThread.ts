@@ -1,4 +1,4 @@
-/** Rehearses a document in a thread of its own, with limits. */
+/** Rehearses a runbook in a worker thread with CPU time and memory limits. */
 
 import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -13,16 +13,16 @@ export interface Order {
   readonly deployment: string;
   readonly reading: LoadOptions;
   readonly seed: number;
-  /** What a script is called with. */
+  /** Command-line arguments for the runbook, if it is a script. */
   readonly given: readonly string[];
 }
 
 export type Outcome = { readonly rehearsed: Rehearsed } | { readonly diagnostics: readonly Diagnostic[] };
 
-/** Of the thread's own work: on a busy machine it may take longer. */
-const WORK_MS = 30_000;
-const LOOK_MS = 250;
-const MEMORY_MB = 1_024;
+/** Limit on CPU time. Wall-clock time can be longer on a busy machine. */
+const MAX_CPU_MS = 30_000;
+const POLL_INTERVAL_MS = 250;
+const MAX_MEMORY_MB = 1_024;
 
 function threadFile(): URL {
   const file = distFile('rehearse.js');
@@ -30,12 +30,12 @@ function threadFile(): URL {
   return file;
 }
 
-function endless({ file }: Order, why: string): InputError {
+function limitExceededError({ file }: Order, reason: string): InputError {
   return inputError([
     {
       severity: 'error',
       at: startOf(file),
-      message: `the document cannot be rehearsed: ${why}`,
+      message: `the document cannot be rehearsed: ${reason}`,
       found: '',
       expected: 'commands that come to an end',
       hint: 'look for a loop without an end, or for one that only a change from outside ends',
@@ -43,32 +43,39 @@ function endless({ file }: Order, why: string): InputError {
   ]);
 }
 
-/** @throws InputError for what cannot be read, and for a document that does not come to an end. */
-export function rehearseInThread(order: Order): Promise<Rehearsed> {
+/**
+ * Rehearses a runbook in a new worker thread.
+ * @throws InputError if the input cannot be read, or if the runbook exceeds the CPU time or memory limit.
+ */
+export function rehearseInThread(request: Order): Promise<Rehearsed> {
   const thread = new Worker(threadFile(), {
-    workerData: order,
-    resourceLimits: { maxOldGenerationSizeMb: MEMORY_MB },
+    workerData: request,
+    resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
   });
   return new Promise((resolve, reject) => {
-    const from = process.cpuUsage();
-    const look = setInterval(() => {
-      const { user, system } = process.cpuUsage(from);
-      if ((user + system) / 1000 < WORK_MS) return;
+    const startUsage = process.cpuUsage();
+    const watchdog = setInterval(() => {
+      const { user, system } = process.cpuUsage(startUsage);
+      if ((user + system) / 1000 < MAX_CPU_MS) return;
       finish();
-      reject(endless(order, `it still runs after ${WORK_MS / 1000} s of work`));
-    }, LOOK_MS);
+      reject(limitExceededError(request, `it still runs after ${MAX_CPU_MS / 1000} s of work`));
+    }, POLL_INTERVAL_MS);
     const finish = () => {
-      clearInterval(look);
+      clearInterval(watchdog);
       void thread.terminate();
     };
-    thread.once('message', (outcome: Outcome) => {
+    thread.once('message', (message: Outcome) => {
       finish();
-      if ('rehearsed' in outcome) resolve(outcome.rehearsed);
-      else reject(new InputError(outcome.diagnostics));
+      if ('rehearsed' in message) resolve(message.rehearsed);
+      else reject(new InputError(message.diagnostics));
     });
     thread.once('error', (error: Error & { code?: string }) => {
       finish();
-      reject(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? endless(order, 'it takes all memory') : error);
+      reject(
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? limitExceededError(request, 'it takes all memory')
+          : error,
+      );
     });
   });
 }

@@ -1,4 +1,4 @@
-/** A document, typed step by step into a simulated cluster. */
+/** Runs the steps of a runbook on a simulated Docker host and records what each line did. */
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -12,99 +12,105 @@ import type { Ran } from '../../experiment/host/shell/shell.ts';
 import { namesIn } from '../../input/docker/files.ts';
 import type { Runbook, Step, TypedLine } from './reading/step.ts';
 
-/** Whoever reads on takes so long from one step to the next. */
-const READING_S = 10;
+/** Simulated time that a reader takes between two steps, in seconds. */
+const STEP_PAUSE_S = 10;
 
-/** Without colours, and without the ends of lines that terminals want. */
-const plain = (text: string): string => stripVTControlCharacters(text).replaceAll('\r', '');
+/** Removes colour codes and carriage returns. */
+const stripTerminalCodes = (text: string): string => stripVTControlCharacters(text).replaceAll('\r', '');
 
-/** A line of a step, with what it printed and did. */
+/** One executed line of a step, with its output and the commands that it ran. */
 export interface Outcome {
-  /** In the document. */
+  /** Line number in the runbook. */
   readonly line: number;
   readonly text: string;
   readonly stdout: string;
   readonly stderr: string;
-  readonly acts: readonly Act[];
+  readonly records: readonly Act[];
 }
 
-/** What became of a step. */
+/** The result of running one step. */
 export interface StepRun {
   readonly step: Step;
-  readonly outcomes: readonly Outcome[];
+  readonly lineResults: readonly Outcome[];
   readonly exitCode: number;
   readonly stderr: string;
-  readonly unfollowed: readonly string[];
-  /** The cluster before and after it, and when somebody has read on. */
+  readonly unsimulated: readonly string[];
+  /** The cluster before the step, right after it, and after the reader's pause before the next step. */
   readonly before: Look;
   readonly after: Look;
-  readonly later: Look;
+  readonly afterPause: Look;
   readonly restorations: readonly Restoration[];
-  /** When a Sentinel first announced a new master, in ms; null: none did. */
+  /** Time of the first `+switch-master` since the step began, in ms. Null if there was none. */
   readonly switchedMs: number | null;
 }
 
-type Ending = Pick<StepRun, 'before' | 'after' | 'later' | 'unfollowed' | 'restorations' | 'switchedMs'>;
+type StepEffects = Pick<
+  StepRun,
+  'before' | 'after' | 'afterPause' | 'unsimulated' | 'restorations' | 'switchedMs'
+>;
 
-/** What the step that runs has done so far. */
-interface Progress {
+/** The cluster state and the lengths of the host's logs when a step began. */
+interface StepStart {
   readonly before: Look;
-  readonly acts: number;
-  readonly unfollowed: number;
+  readonly records: number;
+  readonly unsimulated: number;
   readonly restorations: number;
 }
 
 export class Rehearsal {
   readonly host: DockerHost;
-  #seen = 0;
+  #collectedCount = 0;
   #line = 0;
-  /** Line of what is typed → what it did. */
-  #acts = new Map<number, readonly Act[]>();
+  /** Input line number → the commands that the line ran. */
+  #recordsByLine = new Map<number, readonly Act[]>();
 
   constructor(prepared: PreparedRun, seed: number) {
     this.host = openHost(prepared, seed);
   }
 
-  #take(): void {
-    const { acts } = this.host;
-    this.#acts.set(this.#line, [...(this.#acts.get(this.#line) ?? []), ...acts.slice(this.#seen)]);
-    this.#seen = acts.length;
+  #collectRecords(): void {
+    const { records } = this.host;
+    this.#recordsByLine.set(this.#line, [
+      ...(this.#recordsByLine.get(this.#line) ?? []),
+      ...records.slice(this.#collectedCount),
+    ]);
+    this.#collectedCount = records.length;
   }
 
-  #begin(): Progress {
-    const { acts, unfollowed, data, site } = this.host;
+  #beginStep(): StepStart {
+    const { records, unsimulated, data, site } = this.host;
     return {
       before: lookOf(site),
-      acts: acts.length,
-      unfollowed: unfollowed.length,
+      records: records.length,
+      unsimulated: unsimulated.length,
       restorations: data.restorations.length,
     };
   }
 
-  #end({ before, unfollowed, restorations }: Progress): Ending {
+  #endStep({ before, unsimulated, restorations }: StepStart): StepEffects {
     const { host } = this;
     const after = lookOf(host.site);
     return {
       before,
-      switchedMs: this.#switchedSince(before.atMs),
+      switchedMs: this.#firstSwitchAfter(before.atMs),
       after,
-      later: after,
-      unfollowed: host.unfollowed.slice(unfollowed),
+      afterPause: after,
+      unsimulated: host.unsimulated.slice(unsimulated),
       restorations: host.data.restorations.slice(restorations),
     };
   }
 
-  /** When a Sentinel first announced a new master after this instant; null: none did. */
-  #switchedSince(sinceMs: number): number | null {
+  /** Returns the time of the first `+switch-master` after `sinceMs`, in ms. Null if there was none. */
+  #firstSwitchAfter(sinceMs: number): number | null {
     const { recorder, zeroUs } = this.host.site.play;
-    const switched = recorder.announcements.find(
+    const switchEvent = recorder.announcements.find(
       ({ event, atUs }) => event === '+switch-master' && atUs - zeroUs > 1000 * sinceMs,
     );
-    return switched === undefined ? null : (switched.atUs - zeroUs) / 1000;
+    return switchEvent === undefined ? null : (switchEvent.atUs - zeroUs) / 1000;
   }
 
-  /** `cd /srv/redis`: wherever the document has the project, that is here. */
-  #nameFolders(text: string): void {
+  /** Links the target of each `cd`, such as `/srv/redis`, to the project folder, unless the path exists. */
+  #linkFolders(text: string): void {
     const { files, folder } = this.host;
     for (const [, path = ''] of text.matchAll(/(?:^|[;&]\s*)cd\s+"?([\w./~-]+)"?/g)) {
       if (/^(?:-|[./]*)$/.test(path)) continue;
@@ -112,108 +118,124 @@ export class Rehearsal {
     }
   }
 
-  /** Types lines into the shell; `onLine` hears of each that begins. */
-  async #type(
+  /** Runs lines in the host's shell and calls `onLine` when each line starts. */
+  async #runLines(
     lines: readonly TypedLine[],
     onLine: (line: number) => void,
     stepFunctions?: ReadonlySet<string>,
-  ): Promise<{ ran: Ran; outcomes: Outcome[] }> {
+  ): Promise<{ execution: Ran; lineResults: Outcome[] }> {
     const { host } = this;
-    for (const { text } of lines) this.#nameFolders(text);
-    this.#acts = new Map();
+    for (const { text } of lines) this.#linkFolders(text);
+    this.#recordsByLine = new Map();
     this.#line = 0;
-    this.#seen = host.acts.length;
+    this.#collectedCount = host.records.length;
     host.shell.onLine = (next) => {
-      this.#take();
+      this.#collectRecords();
       onLine(next);
       this.#line = next;
       host.rounds = 0;
     };
-    const ran = await host.shell.type(lines.map(({ text }) => text).join('\n'), stepFunctions);
-    this.#take();
-    const outcomes = ran.said.map(({ line, stdout, stderr }): Outcome => {
-      const typed = lines[line - 1];
-      const acts = this.#acts.get(line) ?? [];
+    const execution = await host.shell.type(lines.map(({ text }) => text).join('\n'), stepFunctions);
+    this.#collectRecords();
+    const lineResults = execution.said.map(({ line, stdout, stderr }): Outcome => {
+      const input = lines[line - 1];
+      const records = this.#recordsByLine.get(line) ?? [];
       return {
-        line: typed?.line ?? 0,
-        text: typed?.text ?? '',
-        stdout: plain(stdout),
-        stderr: plain(stderr),
-        acts,
+        line: input?.line ?? 0,
+        text: input?.text ?? '',
+        stdout: stripTerminalCodes(stdout),
+        stderr: stripTerminalCodes(stderr),
+        records,
       };
     });
-    return { ran, outcomes };
+    return { execution, lineResults };
   }
 
-  /** `backup_YYYYMMDD.tar.gz` stands for the file that a step before has written. */
-  #withDates(line: TypedLine): TypedLine {
+  /**
+   * Replaces a name such as `backup_YYYYMMDD.tar.gz` with a matching file in the project folder, if there is
+   * one.
+   */
+  #resolveDatePlaceholders(line: TypedLine): TypedLine {
     const text = line.text.replace(/[\w.-]*YYYY[\w.-]*/g, (name) => {
-      const digits = name
+      const pattern = name
         .replace(/[.+]/g, '\\$&')
         .replace(/YYYY/g, '\\d{4}')
         .replace(/MM|DD|HH|SS/g, '\\d{2}');
       const { files, folder } = this.host;
-      return namesIn(files, folder).findLast((each) => new RegExp(`^${digits}$`).test(each)) ?? name;
+      return namesIn(files, folder).findLast((each) => new RegExp(`^${pattern}$`).test(each)) ?? name;
     });
     return { ...line, text };
   }
 
-  /** A step of a document for people, who take their time from one to the next. */
+  /** Runs one step of a Markdown runbook, then lets the reader's pause pass. */
   async run(step: Step): Promise<StepRun> {
-    const progress = this.#begin();
-    const { ran, outcomes } = await this.#type(
-      step.lines.map((line) => this.#withDates(line)),
+    const start = this.#beginStep();
+    const { execution, lineResults } = await this.#runLines(
+      step.lines.map((line) => this.#resolveDatePlaceholders(line)),
       () => {},
     );
-    const result = { step, outcomes, exitCode: ran.exitCode, stderr: ran.stderr, ...this.#end(progress) };
-    if (this.#readOn() === 'started-again') return result;
-    return { ...result, later: lookOf(this.host.site), switchedMs: this.#switchedSince(result.before.atMs) };
+    const result = {
+      step,
+      lineResults,
+      exitCode: execution.exitCode,
+      stderr: execution.stderr,
+      ...this.#endStep(start),
+    };
+    if (this.#pauseBetweenSteps() === 'started-again') return result;
+    return {
+      ...result,
+      afterPause: lookOf(this.host.site),
+      switchedMs: this.#firstSwitchAfter(result.before.atMs),
+    };
   }
 
-  /** A script runs in one go; its steps are stretches of its lines. */
+  /** Runs a script without pauses and splits the results by step. */
   async runScript(
     { steps, text: source, stepFunctions }: Runbook,
-    given: readonly string[],
+    scriptArgs: readonly string[],
   ): Promise<StepRun[]> {
-    this.host.shell.give(given);
+    this.host.shell.give(scriptArgs);
     const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
-    const ends = new Map<Step, Ending>();
+    const effectsByStep = new Map<Step, StepEffects>();
     const stepAt = (line: number) => steps.findLast((step) => step.line <= line);
     let current: Step | undefined;
-    let progress = this.#begin();
-    /** Steps in which something was done: where a function is only defined, its step has not begun. */
-    const begun = new Set<Step>();
+    let start = this.#beginStep();
+    /** Steps that have run a command. Merely defining a step's function does not start the step. */
+    const startedSteps = new Set<Step>();
     const finish = () => {
       if (current === undefined) return;
-      const before = begun.has(current) ? ends.get(current)!.before : progress.before;
-      ends.set(current, this.#end({ ...progress, before }));
-      if (this.host.acts.length > progress.acts) begun.add(current);
+      const before = startedSteps.has(current) ? effectsByStep.get(current)!.before : start.before;
+      effectsByStep.set(current, this.#endStep({ ...start, before }));
+      if (this.host.records.length > start.records) startedSteps.add(current);
     };
     const onLine = (line: number) => {
       const next = stepAt(line);
       if (next === current) return;
       finish();
       current = next;
-      progress = this.#begin();
+      start = this.#beginStep();
     };
-    const { ran, outcomes } = await this.#type(lines, onLine, stepFunctions);
+    const { execution, lineResults } = await this.#runLines(lines, onLine, stepFunctions);
     finish();
     const last = current;
     return steps.flatMap((step): StepRun[] => {
-      const end = ends.get(step);
-      if (end === undefined) return [];
-      const own = outcomes.filter(({ line }) => stepAt(line) === step);
-      const [exitCode, stderr] = step === last ? [ran.exitCode, ran.stderr] : [0, ''];
-      return [{ step, outcomes: own, exitCode, stderr, ...end }];
+      const effects = effectsByStep.get(step);
+      if (effects === undefined) return [];
+      const stepResults = lineResults.filter(({ line }) => stepAt(line) === step);
+      const [exitCode, stderr] = step === last ? [execution.exitCode, execution.stderr] : [0, ''];
+      return [{ step, lineResults: stepResults, exitCode, stderr, ...effects }];
     });
   }
 
-  /** After a clean-up somebody brings the cluster up again. */
-  #readOn(): 'as-it-was' | 'started-again' {
+  /**
+   * Lets the reader's pause pass. If the step removed all containers, starts them again for the next step.
+   */
+  #pauseBetweenSteps(): 'as-it-was' | 'started-again' {
     const { site } = this.host;
-    site.pass(seconds(READING_S));
-    if (site.boxes.length === 0 || site.boxes.some((box) => !box.isRemoved)) return 'as-it-was';
-    site.start(site.boxes.filter(({ service }) => this.host.isActive(service)));
+    site.pass(seconds(STEP_PAUSE_S));
+    if (site.containers.length === 0 || site.containers.some((container) => !container.isRemoved))
+      return 'as-it-was';
+    site.start(site.containers.filter(({ service }) => this.host.isActive(service)));
     return 'started-again';
   }
 }

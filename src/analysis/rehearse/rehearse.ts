@@ -1,4 +1,4 @@
-/** Rehearses a document: each step with what became of it. */
+/** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -22,43 +22,43 @@ import type { Runbook, Step } from './reading/step.ts';
 import { Rehearsal, type StepRun } from './rehearsal.ts';
 
 export interface Block {
+  /** Step number, starting at 1. */
   readonly n: number;
-  /** As it was named. */
+  /** Path of the runbook, as the user gave it. */
   readonly document: string;
   readonly line: number;
   readonly verdict: Verdict;
-  /** What happens, or why nothing is played, in a sentence. */
+  /** One sentence on what happened, or on why the step was skipped. */
   readonly what: string;
-  /** What is not as the document says, and the line that shows it. */
+  /** Differences from what the runbook says, each with its line. */
   readonly findings: readonly Finding[];
   readonly title: string;
-  /** The lines that are typed. */
-  readonly typed: readonly string[];
+  /** The step's command lines. */
+  readonly commands: readonly string[];
 }
 
-/** Plain data: it comes from a thread. */
+/** The result of a rehearsal. It is plain data, because it is sent from a worker thread. */
 export interface Rehearsed {
   readonly file: string;
   readonly text: string;
   readonly deployment: string;
-  /** A script that reads arguments, and was given none. */
+  /** True if the runbook is a script that reads arguments and was given none. */
   readonly isUncalled: boolean;
-  /** Sentinels are there. */
   readonly isWatched: boolean;
   readonly blocks: readonly Block[];
-  /** `- [ ]` items with their answers. */
+  /** The `- [ ]` items with their answers. */
   readonly checklist: readonly Answered[];
-  /** Claims of the text that are not so. */
+  /** The false claims in the runbook's prose. */
   readonly claims: readonly Answered[];
   readonly simulatedMs: number;
 }
 
-const DOCUMENT_BYTES_MAX = 4_194_304;
+const MAX_RUNBOOK_BYTES = 4_194_304;
 
 function readRunbook(file: string): Runbook {
-  const opened = readText(file, DOCUMENT_BYTES_MAX);
-  if ('error' in opened) {
-    const { error, hint } = opened;
+  const content = readText(file, MAX_RUNBOOK_BYTES);
+  if ('error' in content) {
+    const { error, hint } = content;
     throw inputError([
       {
         severity: 'error',
@@ -70,29 +70,32 @@ function readRunbook(file: string): Runbook {
       },
     ]);
   }
-  const { text } = opened;
+  const { text } = content;
   return /\.(?:ba|z|k)?sh$/.test(file) || text.startsWith('#!')
     ? readScript(file, text)
     : readMarkdown(file, text.replaceAll('\r\n', '\n'));
 }
 
-interface Opened {
+interface LoadedDeployment {
   readonly prepared: PreparedRun;
-  /** Why it does not start as it is. */
+  /** The error that prevents the deployment from starting as written. Null if it starts. */
   readonly unstartable: string | null;
 }
 
-/** Of a deployment that does not start, the rest of a document is judged as if that were mended. */
-function open(path: string, given: LoadOptions): Opened {
-  const reading = { ...given, sentinelsOptional: true } as const;
+/**
+ * Loads a deployment. If it cannot start, loads it with the errors assumed fixed, so the runbook can still be
+ * evaluated.
+ */
+function loadForRehearsal(path: string, baseOptions: LoadOptions): LoadedDeployment {
+  const options = { ...baseOptions, sentinelsOptional: true } as const;
   try {
-    return { prepared: prepare(path, reading), unstartable: null };
+    return { prepared: prepare(path, options), unstartable: null };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const [first] = error.diagnostics.filter(({ severity }) => severity === 'error');
     try {
       return {
-        prepared: prepare(path, { ...reading, asIfMended: true }),
+        prepared: prepare(path, { ...options, asIfMended: true }),
         unstartable: first?.message ?? null,
       };
     } catch {
@@ -101,118 +104,124 @@ function open(path: string, given: LoadOptions): Opened {
   }
 }
 
-const argumentsOf = ({ outcomes }: StepRun) => outcomes.flatMap(({ acts }) => acts.map(({ args }) => args));
+const commandArgsOf = ({ lineResults }: StepRun) =>
+  lineResults.flatMap(({ records }) => records.map(({ args }) => args));
 
-/** The step that shows that it does not start: the first that starts the containers, or that asks them something. */
-function shownIn(runs: readonly StepRun[]): StepRun | undefined {
+/**
+ * Finds the step to blame for a failed start: the first with an `up` argument, else the first that runs any
+ * command.
+ */
+function findStartStep(runs: readonly StepRun[]): StepRun | undefined {
   return (
-    runs.find((run) => argumentsOf(run).some((words) => words.includes('up'))) ??
-    runs.find((run) => argumentsOf(run).length > 0)
+    runs.find((run) => commandArgsOf(run).some((args) => args.includes('up'))) ??
+    runs.find((run) => commandArgsOf(run).length > 0)
   );
 }
 
-function unstarted(block: Block, message: string): Block {
-  const why = message.replace(/ \([a-z-]+\)$/, '');
-  const what = `not everything starts: ${why}; what follows is judged as if that were mended`;
+function withStartError(report: Block, message: string): Block {
+  const reason = message.replace(/ \([a-z-]+\)$/, '');
+  const what = `not everything starts: ${reason}; what follows is judged as if that were mended`;
   return {
-    ...block,
+    ...report,
     verdict: 'wrong',
     what,
-    findings: [{ kind: 'error', line: block.line, what }, ...block.findings],
+    findings: [{ kind: 'error', line: report.line, what }, ...report.findings],
   };
 }
 
-function withFinding(block: Block, finding: Finding): Block {
-  const findings = [...block.findings, finding];
-  return { ...block, verdict: 'wrong', what: findings[0]!.what, findings };
+function withFinding(report: Block, finding: Finding): Block {
+  const findings = [...report.findings, finding];
+  return { ...report, verdict: 'wrong', what: findings[0]!.what, findings };
 }
 
-function publishedOf(boxes: readonly RunningContainer[]): string[] {
-  const ports = boxes.filter(({ nodes }) => nodes.length > 0).flatMap(({ service }) => service.ports);
+function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
+  const ports = containers.filter(({ nodes }) => nodes.length > 0).flatMap(({ service }) => service.ports);
   return [...new Set(ports.flatMap(({ published }) => (published === null ? [] : [String(published)])))];
 }
 
-/** Why a step counts as none, though its lines were run. */
-function unplayed({ unfollowed }: StepRun): string {
-  return unfollowed.length === 0
+/** Explains why a step counts as skipped although its lines were run. */
+function skipReasonOf({ unsimulated }: StepRun): string {
+  return unsimulated.length === 0
     ? 'nothing of it reaches Redis'
-    : `${list([...new Set(unfollowed)])} cannot be followed`;
+    : `${list([...new Set(unsimulated)])} cannot be followed`;
 }
 
-function typedIn({ lines }: Step): string[] {
+function commandLinesOf({ lines }: Step): string[] {
   return lines.map(({ text }) => text.trim()).filter((text) => text !== '' && !text.startsWith('#'));
 }
 
 export async function rehearse(
   file: string,
   path: string,
-  reading: LoadOptions,
+  options: LoadOptions,
   seed: number,
-  given: readonly string[] = [],
+  scriptArgs: readonly string[] = [],
 ): Promise<Rehearsed> {
   const runbook = readRunbook(file);
-  const { prepared, unstartable } = open(path, reading);
-  const rehearsal = new Rehearsal(prepared, seed);
-  const { deployment } = rehearsal.host.site;
-  const { health, site } = rehearsal.host;
+  const { prepared, unstartable } = loadForRehearsal(path, options);
+  const executor = new Rehearsal(prepared, seed);
+  const { deployment } = executor.host.site;
+  const { health, site } = executor.host;
   await health.look();
   const evidence = evidenceOf(deployment, path, seed, {
-    sick: site.boxes.filter((box) => health.statusOf(box) === 'unhealthy').map(({ name }) => name),
-    start: lookOf(rehearsal.host.site),
-    published: publishedOf(rehearsal.host.site.boxes),
+    unhealthy: site.containers
+      .filter((container) => health.statusOf(container) === 'unhealthy')
+      .map(({ name }) => name),
+    start: lookOf(executor.host.site),
+    published: publishedPortsOf(executor.host.site.containers),
     text: runbook.text,
   });
-  const strangers = lockedOut(rehearsal.host.site);
-  const judge = new Judge();
+  const initiallyLockedOut = lockedOut(executor.host.site);
+  const evaluator = new Judge();
   const disruptions = new Disruptions();
-  const played: StepRun[] = [];
-  const isUncalled = runbook.kind === 'script' && given.length === 0 && readsArguments(runbook.text);
-  const blockOf = (step: Step, run: StepRun | null): Block => {
+  const completedRuns: StepRun[] = [];
+  const lacksArguments = runbook.kind === 'script' && scriptArgs.length === 0 && readsArguments(runbook.text);
+  const reportOf = (step: Step, run: StepRun | null): Block => {
     const { n, line, title } = step;
-    const common = { n, document: file, line, title, typed: typedIn(step) };
+    const common = { n, document: file, line, title, commands: commandLinesOf(step) };
     if (run === null) {
-      const hasNoArgument = isUncalled && played.every((each) => argumentsOf(each).length === 0);
-      const why = hasNoArgument ? 'the script was given no argument' : 'the script ends before';
-      const what = step.skipped ?? `it is never reached: ${why}`;
-      const isSkipped = step.skipped !== null || hasNoArgument;
+      const hasNoArgument = lacksArguments && completedRuns.every((each) => commandArgsOf(each).length === 0);
+      const reason = hasNoArgument ? 'the script was given no argument' : 'the script ends before';
+      const what = step.skipReason ?? `it is never reached: ${reason}`;
+      const isSkipped = step.skipReason !== null || hasNoArgument;
       return { ...common, verdict: isSkipped ? 'skip' : 'wrong', what, findings: [] };
     }
-    played.push(run);
-    const cast = castOf(rehearsal.host, disruptions.after(run, rehearsal.host));
-    const { verdict, findings } = judge.judge(run, cast);
+    completedRuns.push(run);
+    const context = castOf(executor.host, disruptions.after(run, executor.host));
+    const { verdict, findings } = evaluator.judge(run, context);
     return {
       ...common,
       verdict,
-      what: findings[0]?.what ?? (verdict === 'skip' ? unplayed(run) : tellOf(run, cast)),
+      what: findings[0]?.what ?? (verdict === 'skip' ? skipReasonOf(run) : tellOf(run, context)),
       findings,
     };
   };
-  const blocks: Block[] = [];
+  const reports: Block[] = [];
   if (runbook.kind === 'script') {
-    const runs = new Map((await rehearsal.runScript(runbook, given)).map((run) => [run.step, run]));
-    blocks.push(...runbook.steps.map((step) => blockOf(step, runs.get(step) ?? null)));
+    const runs = new Map((await executor.runScript(runbook, scriptArgs)).map((run) => [run.step, run]));
+    reports.push(...runbook.steps.map((step) => reportOf(step, runs.get(step) ?? null)));
   } else {
     for (const step of runbook.steps)
-      blocks.push(blockOf(step, step.skipped === null ? await rehearsal.run(step) : null));
+      reports.push(reportOf(step, step.skipReason === null ? await executor.run(step) : null));
   }
-  const broken = unstartable === null ? undefined : shownIn(played)?.step;
+  const failedStartStep = unstartable === null ? undefined : findStartStep(completedRuns)?.step;
   const lockout = lockoutIn(
-    played,
-    lockedOut(rehearsal.host.site).filter((name) => !strangers.includes(name)),
+    completedRuns,
+    lockedOut(executor.host.site).filter((name) => !initiallyLockedOut.includes(name)),
   );
-  const told = blocks.map((block) => {
-    if (block.n === broken?.n) return unstarted(block, unstartable!);
-    return block.n === lockout?.run.step.n ? withFinding(block, lockout.finding) : block;
+  const finalReports = reports.map((report) => {
+    if (report.n === failedStartStep?.n) return withStartError(report, unstartable!);
+    return report.n === lockout?.run.step.n ? withFinding(report, lockout.finding) : report;
   });
   return {
     file,
     text: runbook.text,
     deployment: deployment.name,
     isWatched: deployment.sentinels.length > 0,
-    isUncalled,
-    blocks: told,
+    isUncalled: lacksArguments,
+    blocks: finalReports,
     checklist: answerChecklist(runbook, evidence),
     claims: falseClaims(runbook, evidence),
-    simulatedMs: rehearsal.host.site.nowMs,
+    simulatedMs: executor.host.site.nowMs,
   };
 }

@@ -1,10 +1,10 @@
-/** The options of redis-cli 7.0.15. */
+/** Parses the command-line options of redis-cli 7.0.15. */
 import { lookUp } from '../../../models/lookUp.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 
 export type Format = 'standard' | 'raw' | 'csv' | 'json';
 
-/** What redis-cli does instead of sending the commands that were typed. */
+/** Special modes of redis-cli, in which it does not send the given commands. */
 export type Tool = 'scan' | 'latency' | 'stat' | 'bigkeys' | 'rdb' | 'version' | 'help';
 
 export interface CliOptions {
@@ -12,16 +12,16 @@ export interface CliOptions {
   port: number;
   user: string | null;
   password: string | null;
-  /** The password stands among the words. */
+  /** True if the password was given on the command line. */
   isPasswordShown: boolean;
   warnsOfPassword: boolean;
   database: number;
-  /** -1: without end. */
+  /** `-r`: how often to send the command; -1 means forever. */
   repeat: number;
   intervalUs: number;
-  /** Null: as it suits where the output goes. */
+  /** Output format. Null if it depends on whether stdout is a terminal. */
   format: Format | null;
-  /** `-x`: the last argument is read from the input. */
+  /** `-x`: read the last argument from stdin. */
   lastFromInput: boolean;
   failsOnError: boolean;
   tool: Tool | null;
@@ -29,42 +29,45 @@ export interface CliOptions {
   file: string | null;
 }
 
-/** `problem`: what redis-cli says on its way out; `unsimulated`: an option that nothing here does. */
+/**
+ * The parsed options and command, or `problem` (the error message with which redis-cli exits), or
+ * `unsimulated` (a valid option that the simulator does not support).
+ */
 export type Parsed =
   | { readonly options: CliOptions; readonly words: readonly string[] }
   | { readonly problem: string }
   | { readonly unsimulated: string };
 
-/** Of a text as C's `atoi` reads it. */
-const integer = (text: string) => Number.parseInt(text, 10) || 0;
-const seconds = (text: string) => Math.round((Number.parseFloat(text) || 0) * 1_000_000);
+/** Parses an integer like C's `atoi`: invalid text gives 0. */
+const atoi = (text: string) => Number.parseInt(text, 10) || 0;
+const parseSecondsToUs = (text: string) => Math.round((Number.parseFloat(text) || 0) * 1_000_000);
 
 function setPassword(options: CliOptions, text: string): void {
   options.password = text;
   options.isPasswordShown = true;
 }
 
-const WITH_VALUE: Readonly<Record<string, (options: CliOptions, value: string) => void>> = {
+const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string) => void>> = {
   '-h': (options, value) => {
     options.host = value;
   },
   '-p': (options, value) => {
-    options.port = integer(value);
+    options.port = atoi(value);
   },
   '-a': setPassword,
   '--pass': setPassword,
   '--user': (options, value) => {
     options.user = value;
   },
-  '-u': (options, value) => readUri(options, value),
+  '-u': (options, value) => applyUri(options, value),
   '-n': (options, value) => {
-    options.database = integer(value);
+    options.database = atoi(value);
   },
   '-r': (options, value) => {
-    options.repeat = integer(value);
+    options.repeat = atoi(value);
   },
   '-i': (options, value) => {
-    options.intervalUs = seconds(value);
+    options.intervalUs = parseSecondsToUs(value);
   },
   '--pattern': (options, value) => {
     options.pattern = value;
@@ -73,21 +76,21 @@ const WITH_VALUE: Readonly<Record<string, (options: CliOptions, value: string) =
     options.tool = 'rdb';
     options.file = value;
   },
-  // What it changes is seen by nobody here.
+  // Accepted but ignored: these options have no visible effect in the simulation.
   '--count': () => {},
   '-d': () => {},
   '-D': () => {},
   '--show-pushes': () => {},
 };
 
-const tool = (name: Tool) => (options: CliOptions) => {
+const setMode = (name: Tool) => (options: CliOptions) => {
   options.tool = name;
 };
-const format = (name: Format) => (options: CliOptions) => {
+const setFormat = (name: Format) => (options: CliOptions) => {
   options.format = name;
 };
 
-const ALONE: Readonly<Record<string, (options: CliOptions) => void>> = {
+const FLAG_OPTIONS: Readonly<Record<string, (options: CliOptions) => void>> = {
   '-x': (options) => {
     options.lastFromInput = true;
   },
@@ -97,25 +100,25 @@ const ALONE: Readonly<Record<string, (options: CliOptions) => void>> = {
   '--no-auth-warning': (options) => {
     options.warnsOfPassword = false;
   },
-  '--raw': format('raw'),
-  '--no-raw': format('standard'),
-  '--csv': format('csv'),
-  '--json': format('json'),
-  '--scan': tool('scan'),
-  '--latency': tool('latency'),
-  '--stat': tool('stat'),
-  '--bigkeys': tool('bigkeys'),
-  '-v': tool('version'),
-  '--version': tool('version'),
-  '--help': tool('help'),
+  '--raw': setFormat('raw'),
+  '--no-raw': setFormat('standard'),
+  '--csv': setFormat('csv'),
+  '--json': setFormat('json'),
+  '--scan': setMode('scan'),
+  '--latency': setMode('latency'),
+  '--stat': setMode('stat'),
+  '--bigkeys': setMode('bigkeys'),
+  '-v': setMode('version'),
+  '--version': setMode('version'),
+  '--help': setMode('help'),
   '-2': () => {},
   '-3': () => {},
   '-c': () => {},
   '--verbose': () => {},
 };
 
-/** What redis-cli has besides. */
-const UNSIMULATED: ReadonlySet<string> = new Set([
+/** Valid redis-cli options that the simulator does not support. */
+const UNSIMULATED_OPTIONS: ReadonlySet<string> = new Set([
   ...['-s', '-X', '--askpass', '--tls', '--sni', '--cacert', '--cacertdir', '--insecure', '--cert', '--key'],
   ...['--tls-ciphers', '--tls-ciphersuites', '--quoted-input', '--quoted-json', '--latency-history'],
   ...['--latency-dist', '--lru-test', '--replica', '--slave', '--functions-rdb', '--pipe', '--pipe-timeout'],
@@ -123,10 +126,10 @@ const UNSIMULATED: ReadonlySet<string> = new Set([
   ...['--ldb', '--ldb-sync-mode', '--cluster', '--cluster-replicas', '--cluster-yes'],
 ]);
 
-/** `redis://user:password@host:port/database`; every part may be missing. */
+/** Matches `redis://user:password@host:port/database`; every part is optional. */
 const URI = /^rediss?:\/\/(?:(?:([^:@/]*):)?([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/;
 
-function readUri(options: CliOptions, text: string): void {
+function applyUri(options: CliOptions, text: string): void {
   const [, user, password, host, port, database] = URI.exec(text) ?? [];
   if (password !== undefined) setPassword(options, decodeURIComponent(password));
   if (user) options.user = decodeURIComponent(user);
@@ -155,26 +158,26 @@ function defaultOptions(password: string | undefined): CliOptions {
   };
 }
 
-/** Options end where the command begins; `password` is that of the environment. */
+/** Parses the options up to the first argument of the command. `password` is the value of `REDISCLI_AUTH`. */
 export function parseCli(args: readonly string[], password: string | undefined): Parsed {
   const options = defaultOptions(password);
-  let at = 0;
-  for (; at < args.length && args[at]!.startsWith('-'); at++) {
-    const word = args[at]!;
-    const value = args[at + 1];
-    const alone = lookUp(ALONE, word);
-    const withValue = value === undefined ? undefined : lookUp(WITH_VALUE, word);
-    // The last word `-h` asks for help.
-    if (word === '-h' && value === undefined) options.tool = 'help';
-    else if (alone !== undefined) alone(options);
-    else if (UNSIMULATED.has(word)) return { unsimulated: word };
-    else if (withValue === undefined)
-      return { problem: `Unrecognized option or bad number of args for: '${word}'` };
-    else if (word === '-u' && !/^rediss?:\/\//.test(value!)) return { problem: 'Invalid URI scheme' };
+  let index = 0;
+  for (; index < args.length && args[index]!.startsWith('-'); index++) {
+    const arg = args[index]!;
+    const value = args[index + 1];
+    const applyFlag = lookUp(FLAG_OPTIONS, arg);
+    const applyValue = value === undefined ? undefined : lookUp(VALUE_OPTIONS, arg);
+    // `-h` as the last argument means help, not host.
+    if (arg === '-h' && value === undefined) options.tool = 'help';
+    else if (applyFlag !== undefined) applyFlag(options);
+    else if (UNSIMULATED_OPTIONS.has(arg)) return { unsimulated: arg };
+    else if (applyValue === undefined)
+      return { problem: `Unrecognized option or bad number of args for: '${arg}'` };
+    else if (arg === '-u' && !/^rediss?:\/\//.test(value!)) return { problem: 'Invalid URI scheme' };
     else {
-      withValue(options, value!);
-      at++;
+      applyValue(options, value!);
+      index++;
     }
   }
-  return { options, words: args.slice(at) };
+  return { options, words: args.slice(index) };
 }

@@ -1,16 +1,23 @@
-/** What redis-cli is to do, of what was typed. */
+/**
+ * Converts a redis-cli invocation (arguments and stdin) into the commands for the simulated client to send.
+ */
 import type { CliOrder } from '../../../models/client/redisCli.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import { wordsOf } from '../../util/text/quotedWords.ts';
 import { type CliOptions, parseCli } from './cliOptions.ts';
 
-/** A line that redis-cli reads when no command stands behind its options; null: its quotes are wrong. */
+/**
+ * A line that redis-cli reads from stdin when its arguments have no command. `words` is null if the quoting
+ * is invalid.
+ */
 export interface CliLine {
   readonly text: string;
   readonly words: readonly string[] | null;
 }
 
-/** Lines with something on them, up to the one that ends it. A number before a command repeats it. */
+/**
+ * Parses the non-empty lines of stdin up to `quit` or `exit`. A number before a command repeats the command.
+ */
 export function linesOf(input: string): CliLine[] {
   const lines: CliLine[] = [];
   for (const text of input.split('\n')) {
@@ -25,7 +32,7 @@ export function linesOf(input: string): CliLine[] {
   return lines;
 }
 
-/** Options that say the same, with a password that stood in the environment. */
+/** Formats the connection and repeat options as arguments. A password from the environment becomes `-a`. */
 export function plainOptions(options: CliOptions): string[] {
   const { host, port, user, password, database, repeat, intervalUs } = options;
   return [
@@ -50,7 +57,10 @@ export function orderOf({ words, input, patienceUs }: CliInvocation): CliOrder {
   return { host, port, user, password, database, commands, repeat, intervalUs, patienceUs };
 }
 
-/** redis-cli as somebody types it: its words, what it reads, and after how long it is interrupted. */
+/**
+ * A redis-cli invocation: its arguments (`words`), its stdin (`input`) and the time until Ctrl-C
+ * (`patienceUs`).
+ */
 export interface CliInvocation {
   readonly words: readonly string[];
   readonly input: string;

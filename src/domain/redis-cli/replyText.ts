@@ -1,11 +1,11 @@
-/** Replies as redis-cli 7.0.15 prints them. */
+/** Formats replies as redis-cli 7.0.15 prints them. */
 import type { Message, Reply } from '../../../models/commands.ts';
 import { helloText } from '../../../models/commands.ts';
 import { renderInfo } from '../../../models/redis/index.ts';
 import { quotedText } from '../../util/text/quotedWords.ts';
 import type { Format } from './cliOptions.ts';
 
-/** What RESP carries. */
+/** A value of the Redis protocol (RESP). */
 type Resp =
   | { readonly kind: 'status' | 'error' | 'text'; readonly text: string }
   | { readonly kind: 'integer'; readonly value: number }
@@ -14,7 +14,7 @@ type Resp =
 
 const text = (value: string): Resp => ({ kind: 'text', text: value });
 
-function ofReply(reply: Reply): Resp {
+function replyToResp(reply: Reply): Resp {
   switch (reply.kind) {
     case 'status':
     case 'error':
@@ -23,7 +23,7 @@ function ofReply(reply: Reply): Resp {
     case 'bulk':
       return reply.text === null ? { kind: 'nil' } : text(reply.text);
     case 'array':
-      return reply.items === null ? { kind: 'nil' } : { kind: 'array', items: reply.items.map(ofReply) };
+      return reply.items === null ? { kind: 'nil' } : { kind: 'array', items: reply.items.map(replyToResp) };
     case 'map':
       return { kind: 'array', items: reply.fields.map((field) => text(String(field))) };
     case 'info':
@@ -35,7 +35,7 @@ function ofReply(reply: Reply): Resp {
   }
 }
 
-function respOf(message: Message): Resp {
+function messageToResp(message: Message): Resp {
   switch (message.kind) {
     case 'subscribed':
       return {
@@ -44,30 +44,30 @@ function respOf(message: Message): Resp {
       };
     case 'message': {
       const { channel, payload, pattern } = message;
-      const words = pattern === undefined ? ['message', channel] : ['pmessage', pattern, channel];
-      const said = typeof payload === 'string' ? payload : helloText(payload);
-      return { kind: 'array', items: [...words, said].map(text) };
+      const prefix = pattern === undefined ? ['message', channel] : ['pmessage', pattern, channel];
+      const payloadText = typeof payload === 'string' ? payload : helloText(payload);
+      return { kind: 'array', items: [...prefix, payloadText].map(text) };
     }
     default:
-      return ofReply(message as Reply);
+      return replyToResp(message as Reply);
   }
 }
 
-/** Commands whose replies are text for people: printed as it is, in every format. */
-const VERBATIM =
+/** Commands whose replies are human-readable text, which is printed verbatim in every format. */
+const VERBATIM_COMMANDS =
   /^(info|lolwut|debug htstats|debug htstats-key|memory (malloc-stats|doctor)|cluster (nodes|info)|client (list|info)|latency (graph|doctor))$/i;
 
-/** Commands whose replies are maps where the protocol has them, which `--json` asks for. */
-const MAPS =
+/** Commands whose replies are maps in RESP3, the protocol version that `--json` uses. */
+const MAP_COMMANDS =
   /^(config get|hgetall|memory stats|sentinel (master|masters|replicas|slaves|sentinels|debug|config))$/i;
 
-const isCalled = (names: RegExp, words: readonly string[]) =>
-  names.test(words[0] ?? '') || names.test(words.slice(0, 2).join(' '));
+const matchesCommand = (names: RegExp, args: readonly string[]) =>
+  names.test(args[0] ?? '') || names.test(args.slice(0, 2).join(' '));
 
-/** What redis-cli prints for an answer to these words. */
-export function answerText(message: Message, words: readonly string[], format: Format): string {
-  const reply = respOf(message);
-  if (isCalled(VERBATIM, words)) return rawText(reply);
+/** Formats the reply to the command `args` as redis-cli prints it. */
+export function answerText(message: Message, args: readonly string[], format: Format): string {
+  const reply = messageToResp(message);
+  if (matchesCommand(VERBATIM_COMMANDS, args)) return rawText(reply);
   switch (format) {
     case 'standard':
       return standardText(reply, '');
@@ -76,7 +76,7 @@ export function answerText(message: Message, words: readonly string[], format: F
     case 'csv':
       return `${csvText(reply)}\n`;
     case 'json':
-      return `${jsonText(reply, isCalled(MAPS, words))}\n`;
+      return `${jsonText(reply, matchesCommand(MAP_COMMANDS, args))}\n`;
   }
 }
 
@@ -96,11 +96,11 @@ function standardText(reply: Resp, indent: string): string {
       const { items } = reply;
       if (items.length === 0) return '(empty array)\n';
       const digits = String(items.length).length;
-      const deeper = `${indent}${' '.repeat(digits + 2)}`;
+      const childIndent = `${indent}${' '.repeat(digits + 2)}`;
       return items
         .map((item, index) => {
           const number = `${String(index + 1).padStart(digits)}) `;
-          return `${index === 0 ? '' : indent}${number}${standardText(item, deeper)}`;
+          return `${index === 0 ? '' : indent}${number}${standardText(item, childIndent)}`;
         })
         .join('');
     }
@@ -152,13 +152,13 @@ function jsonText(reply: Resp, isMap: boolean): string {
       return 'null';
     case 'array': {
       const { items } = reply;
-      // A list of maps: each of them is one.
+      // In a list of maps, each item is formatted as a map.
       if (!isMap || items[0]?.kind === 'array') {
         return `[${items.map((item) => jsonText(item, isMap)).join(',')}]`;
       }
       const pairs: string[] = [];
-      for (let at = 0; at + 1 < items.length; at += 2) {
-        pairs.push(`${jsonText(items[at]!, false)}:${jsonText(items[at + 1]!, false)}`);
+      for (let index = 0; index + 1 < items.length; index += 2) {
+        pairs.push(`${jsonText(items[index]!, false)}:${jsonText(items[index + 1]!, false)}`);
       }
       return `{${pairs.join(',')}}`;
     }

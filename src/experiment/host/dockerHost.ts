@@ -1,4 +1,4 @@
-/** The host on which a document is followed: its files and containers, and what has been done there. */
+/** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 import { posix } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../input/compose/project.ts';
@@ -17,42 +17,52 @@ import type { DockerRuntime } from './containers/site.ts';
 import { type Answer, type Call, type Command, printed } from './shell/call.ts';
 import { Shell } from './shell/shell.ts';
 
-/** Something that was done to the cluster, or asked of it. */
+/** An executed command that changed or queried the cluster. */
 export interface Act {
   readonly command: string;
   readonly args: readonly string[];
-  /** The node beside which it was called. */
+  /** The node on which redis-cli ran. Null if the command did not run on a node. */
   readonly from: string | null;
   readonly answer: Answer;
-  readonly isAsked: boolean;
-  /** When it was called, and who was master then. */
+  readonly isCondition: boolean;
+  /** When the command started, and the master node for each master name at that time. */
   readonly atMs: number;
   readonly masters: ReadonlyMap<string, string>;
 }
 
-type Moment = Pick<Act, 'atMs' | 'masters'>;
+type CallStart = Pick<Act, 'atMs' | 'masters'>;
 
-const CALM_MS = 3_000;
-const WATCHED_MS = 60_000;
+const SETTLE_MS = 3_000;
+const WATCH_TIMEOUT_MS = 60_000;
 
-/** The file that a Sentinel is started with, as far as its command tells; an entry point of the service leaves out the image's command. */
+/**
+ * Guesses a Sentinel's config file from its container's command line. As in Docker, an entrypoint set on the
+ * service discards the image's default command.
+ */
 function configPathOf({ service, image }: RunningContainer): string {
   const { entrypoint, command } = service;
-  const usual = entrypoint == null ? image?.command : [];
-  const words = [...(entrypoint?.words ?? image?.entrypoint ?? []), ...(command?.words ?? usual ?? [])];
+  const defaultCommand = entrypoint == null ? image?.command : [];
+  const args = [
+    ...(entrypoint?.words ?? image?.entrypoint ?? []),
+    ...(command?.words ?? defaultCommand ?? []),
+  ];
   return (
-    words
+    args
       .join(' ')
       .match(/[\w./-]+\.conf\b/g)
       ?.at(-1) ?? '/etc/sentinel.conf'
   );
 }
 
-/** The commands that there are on the host, and in a container. */
+/** Factories for the host's commands, a container's commands and the health check runner. */
 export interface Kits {
   host(host: DockerHost): Readonly<Record<string, Command>>;
-  /** `box`: null: one that runs beside the deployment, on `network`. */
-  inside(host: DockerHost, box: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
+  /** Returns the commands of a container, or with null those of a one-off container on `network`. */
+  inside(
+    host: DockerHost,
+    container: RunningContainer | null,
+    network: string,
+  ): Readonly<Record<string, Command>>;
   probe(host: DockerHost): Probe;
 }
 
@@ -62,42 +72,42 @@ export class DockerHost {
   readonly files: ContainerFiles;
   readonly data: DataFiles;
   readonly shell: Shell;
-  readonly acts: Act[] = [];
-  /** Programs that are not followed. */
-  readonly unfollowed: string[] = [];
+  readonly records: Act[] = [];
+  /** The commands that were called but are not simulated. */
+  readonly unsimulated: string[] = [];
   readonly health: Health;
-  readonly containers: ContainerShells;
+  readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();
-  /** How often a loop without end has gone round. */
+  /** Iterations of `while true` loops so far; a rehearsal resets the count for each line. */
   rounds = 0;
 
-  /** `read`: reads the deployment anew. */
-  constructor(site: DockerRuntime, folder: string, kits: Kits, read: () => Deployment) {
-    this.site = site;
+  /** `reload` loads the deployment again, to pick up edited files. */
+  constructor(runtime: DockerRuntime, folder: string, factories: Kits, reload: () => Deployment) {
+    this.site = runtime;
     this.folder = folder;
     this.files = hostFiles(folder);
-    const commands = kits.host(this);
-    const known = new Set(Object.keys(commands));
-    const fs = bashFiles(this.files, (name) => known.has(name));
-    this.containers = new ContainerShells({
-      site,
+    const commands = factories.host(this);
+    const commandNames = new Set(Object.keys(commands));
+    const fs = bashFiles(this.files, (name) => commandNames.has(name));
+    this.containerShells = new ContainerShells({
+      site: runtime,
       files: this.files,
       fs,
-      unfollowed: this.unfollowed,
-      commandsIn: (box, network) => kits.inside(this, box, network),
+      unsimulated: this.unsimulated,
+      commandsIn: (container, network) => factories.inside(this, container, network),
     });
-    this.data = new DataFiles(site, this.files, (node, path) => {
-      const box = site.boxOf(node);
-      return box === undefined ? posix.join('/var/lib/redis', node) : this.hostPath(box, path);
+    this.data = new DataFiles(runtime, this.files, (node, path) => {
+      const container = runtime.containerOf(node);
+      return container === undefined ? posix.join('/var/lib/redis', node) : this.hostPath(container, path);
     });
-    const edited = new EditedFiles(site, this.files, read);
-    site.onStart = (node) => {
-      edited.beforeStart(node);
+    const editedFiles = new EditedFiles(runtime, this.files, reload);
+    runtime.onStart = (node) => {
+      editedFiles.beforeStart(node);
       this.data.beforeStart(node);
     };
-    this.health = new Health(site, kits.probe(this));
-    site.onLook = () => this.health.tick();
-    site.onPassed = () => this.data.refresh();
+    this.health = new Health(runtime, factories.probe(this));
+    runtime.onLook = () => this.health.tick();
+    runtime.onPassed = () => this.data.refresh();
     this.data.refresh();
     this.shell = new Shell({
       fs,
@@ -107,8 +117,8 @@ export class DockerHost {
     });
   }
 
-  hostPath(box: RunningContainer, path: string): string {
-    return hostPathOf(box, posix.resolve('/', path), (volume) => this.site.volumeName(volume));
+  hostPath(container: RunningContainer, path: string): string {
+    return hostPathOf(container, posix.resolve('/', path), (volume) => this.site.volumeName(volume));
   }
 
   activate(profile: string): void {
@@ -120,17 +130,17 @@ export class DockerHost {
       profiles.length === 0 ||
       profiles.some((each) => this.#profiles.has(each)) ||
       this.site.project?.services.some((service) => service.name === name) === true ||
-      this.site.boxes.some((box) => box.service.name === name && box.nodes.length > 0)
+      this.site.containers.some((container) => container.service.name === name && container.nodes.length > 0)
     );
   }
 
-  /** Containers go, and what they have written goes with them unless it is on a volume that stays. */
-  remove(boxes: readonly RunningContainer[]): void {
-    this.site.stop(boxes, null);
-    for (const box of boxes) {
-      box.isRemoved = true;
-      for (const node of box.nodes) {
-        const folder = this.data.folderOf(node) ?? this.hostPath(box, configPathOf(box));
+  /** Stops and removes containers. Their data is lost unless it is on a volume or bind mount. */
+  remove(containers: readonly RunningContainer[]): void {
+    this.site.stop(containers, null);
+    for (const container of containers) {
+      container.isRemoved = true;
+      for (const node of container.nodes) {
+        const folder = this.data.folderOf(node) ?? this.hostPath(container, configPathOf(container));
         if (!folder.startsWith(LAYERS)) continue;
         this.data.forget(node);
         this.site.forget(node);
@@ -138,20 +148,25 @@ export class DockerHost {
     }
   }
 
-  /** Calls redis-cli beside a node, or on the host. */
-  cli(from: string | undefined, command: string, { args, stdin, env, isAsked }: Call, tty: boolean): Answer {
-    const moment = this.#now();
-    const answer = redisCli(this.site.play, from, args, { stdin, tty, env: { ...env } });
-    if (answer.unsimulated !== undefined) {
-      this.unfollowed.push(`${command} --${answer.unsimulated.replace(/^-+/, '')}`);
+  /** Runs redis-cli on the node `from`, or on the host if `from` is undefined, and records the call. */
+  cli(
+    from: string | undefined,
+    command: string,
+    { args, stdin, env, isCondition }: Call,
+    tty: boolean,
+  ): Answer {
+    const start = this.#now();
+    const result = redisCli(this.site.play, from, args, { stdin, tty, env: { ...env } });
+    if (result.unsimulated !== undefined) {
+      this.unsimulated.push(`${command} --${result.unsimulated.replace(/^-+/, '')}`);
       return printed();
     }
     this.site.pass(0);
-    this.record(command, args, from ?? null, answer, isAsked, moment);
-    return answer;
+    this.record(command, args, from ?? null, result, isCondition, start);
+    return result;
   }
 
-  #now(): Moment {
+  #now(): CallStart {
     return { atMs: this.site.nowMs, masters: mastersOf(this.site) };
   }
 
@@ -159,42 +174,47 @@ export class DockerHost {
     command: string,
     args: readonly string[],
     from: string | null,
-    answer: Answer,
-    isAsked: boolean,
-    moment: Moment = this.#now(),
+    result: Answer,
+    isCondition: boolean,
+    start: CallStart = this.#now(),
   ): void {
-    this.acts.push({ command, args, from, answer, isAsked, ...moment });
+    this.records.push({ command, args, from, answer: result, isCondition, ...start });
   }
 
-  /** Notes what a command did that led to no other one. */
+  /**
+   * Wraps a command so that each call is recorded, unless the call already recorded a nested or unsimulated
+   * command.
+   */
   noted(name: string, command: Command): Command {
     return async (call) => {
-      const before = this.acts.length;
-      const unfollowed = this.unfollowed.length;
-      const moment = this.#now();
-      const answer = await command(call);
-      if (this.acts.length === before && this.unfollowed.length === unfollowed)
-        this.record(name, call.args, null, answer, call.isAsked, moment);
-      return answer;
+      const recordCount = this.records.length;
+      const unsimulatedCount = this.unsimulated.length;
+      const start = this.#now();
+      const result = await command(call);
+      if (this.records.length === recordCount && this.unsimulated.length === unsimulatedCount)
+        this.record(name, call.args, null, result, call.isCondition, start);
+      return result;
     };
   }
 
-  /** Every Sentinel that runs names a master that answers, and is one. */
+  /** Whether the master reported by each running Sentinel is up and has the master role. */
   isCalm(): boolean {
     const { cluster } = this.site.play;
     return runningSentinels(cluster).every(
-      (sentinel) => sentinel.state === null || this.#serves(namedBy(cluster, sentinel)),
+      (sentinel) => sentinel.state === null || this.#isLiveMaster(namedBy(cluster, sentinel)),
     );
   }
 
-  #serves(node: string | undefined): boolean {
+  #isLiveMaster(node: string | undefined): boolean {
     return node !== undefined && this.site.isUp(node) && this.site.stateOf(node)?.config?.replicaof === null;
   }
 
-  /** Somebody looks on until there is nothing more to see. */
+  /**
+   * Advances time until the cluster has settled, for up to about a minute, like a user who watches `logs -f`.
+   */
   watch(): void {
-    this.site.pass(CALM_MS * 1000);
-    if (this.site.passUntil(() => this.isCalm(), WATCHED_MS)) this.site.pass(CALM_MS * 1000);
+    this.site.pass(SETTLE_MS * 1000);
+    if (this.site.passUntil(() => this.isCalm(), WATCH_TIMEOUT_MS)) this.site.pass(SETTLE_MS * 1000);
   }
 
   master(): string | null {

@@ -1,4 +1,4 @@
-/** The host and the containers of a deployment, simulated, at time zero. */
+/** Creates the simulated Docker host of a deployment, with its containers running, at time zero. */
 import { dirname, resolve } from 'node:path';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -11,11 +11,11 @@ import { boxesOf } from './containers/boxes.ts';
 import { DockerRuntime } from './containers/site.ts';
 import { DockerHost } from './dockerHost.ts';
 
-const KITS = { host: hostCommands, inside: insideCommands, probe: probeIn };
+const COMMAND_FACTORIES = { host: hostCommands, inside: insideCommands, probe: probeIn };
 
 export function openHost(prepared: PreparedRun, seed: number): DockerHost {
   const { path, scenario, reading } = prepared;
   const folder = resolve(pathKind(path) === 'folder' ? path : dirname(path));
-  const site = new DockerRuntime(consolePlay(prepared, seed), boxesOf(path, scenario.deployment));
-  return new DockerHost(site, folder, KITS, () => prepare(path, reading).scenario.deployment);
+  const runtime = new DockerRuntime(consolePlay(prepared, seed), boxesOf(path, scenario.deployment));
+  return new DockerHost(runtime, folder, COMMAND_FACTORIES, () => prepare(path, reading).scenario.deployment);
 }

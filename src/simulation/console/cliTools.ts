@@ -1,39 +1,39 @@
-/** What redis-cli does by itself: `--scan` and `--latency`. */
+/** Simulates the special redis-cli modes `--scan` and `--latency`. */
 import type { CliCall } from '../../../models/client/redisCli.ts';
 import type { Message, Reply } from '../../../models/commands.ts';
 import type { CliOptions, Format, Tool } from '../../domain/redis-cli/cliOptions.ts';
 
-interface ToolWork {
+interface ModePlan {
   readonly options: Partial<CliOptions>;
   readonly words: readonly string[];
-  /** It ends by itself after so long; null: when it is done. */
+  /** How long the mode runs. Null if it runs until its command completes. */
   readonly lastsUs: number | null;
   tell(call: CliCall, format: Format): string;
 }
 
-/** More than any data set that somebody looks at key by key. */
+/** A `SCAN` count large enough to return all keys in one reply. */
 const ALL_KEYS = '1000000000';
 
-function keysIn(answer: Message | undefined): readonly Reply[] {
-  const [, keys] = answer?.kind === 'array' ? (answer.items ?? []) : [];
+function keysIn(reply: Message | undefined): readonly Reply[] {
+  const [, keys] = reply?.kind === 'array' ? (reply.items ?? []) : [];
   return keys?.kind === 'array' ? (keys.items ?? []) : [];
 }
 
 function latencyText({ exchanges }: CliCall, format: Format): string {
-  const tookMs = exchanges.flatMap(({ sentUs, answeredUs }) =>
+  const latenciesMs = exchanges.flatMap(({ sentUs, answeredUs }) =>
     answeredUs === null ? [] : [Math.floor((answeredUs - sentUs) / 1000)],
   );
-  const average = tookMs.reduce((sum, ms) => sum + ms, 0) / tookMs.length;
-  const [least, most] = [Math.min(...tookMs), Math.max(...tookMs)];
+  const average = latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length;
+  const [min, max] = [Math.min(...latenciesMs), Math.max(...latenciesMs)];
   if (format === 'standard') {
-    return `min: ${least}, max: ${most}, avg: ${average.toFixed(2)} (${tookMs.length} samples)\n`;
+    return `min: ${min}, max: ${max}, avg: ${average.toFixed(2)} (${latenciesMs.length} samples)\n`;
   }
-  return `${[least, most, average.toFixed(2), tookMs.length].join(format === 'csv' ? ',' : ' ')}\n`;
+  return `${[min, max, average.toFixed(2), latenciesMs.length].join(format === 'csv' ? ',' : ' ')}\n`;
 }
 
-/** Undefined: not simulated. */
-export function toolWork(tool: Tool, { pattern }: CliOptions): ToolWork | undefined {
-  if (tool === 'scan') {
+/** Returns the command and the output formatter for a mode. Undefined if the mode is not simulated. */
+export function toolWork(mode: Tool, { pattern }: CliOptions): ModePlan | undefined {
+  if (mode === 'scan') {
     return {
       options: {},
       words: ['SCAN', '0', ...(pattern === null ? [] : ['MATCH', pattern]), 'COUNT', ALL_KEYS],
@@ -44,7 +44,7 @@ export function toolWork(tool: Tool, { pattern }: CliOptions): ToolWork | undefi
           .join(''),
     };
   }
-  if (tool !== 'latency') return undefined;
+  if (mode !== 'latency') return undefined;
   return {
     options: { repeat: -1, intervalUs: 10_000 },
     words: ['PING'],

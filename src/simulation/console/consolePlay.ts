@@ -1,17 +1,17 @@
-/** A cluster in order, with all the time that somebody at a console may want. */
+/** Creates a simulation for interactive use: a started cluster with logs and practically unlimited time. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { Simulation } from '../run/simulation.ts';
 
-/** Longer than anybody types; the last microsecond is still an exact number. */
+/** One year: longer than any session, yet exactly representable in microseconds. */
 const DURATION_US = 365 * 86_400_000_000;
 
 const MODE = { literalTicks: false, keepsLogs: true } as const;
 
-/** The cluster at time zero of its scenario, of which nothing but what is built is taken: what happens, the console does. */
+/** Returns the scenario's cluster at time zero, without the scenario's timeline and expectations. */
 export function consolePlay({ scenario, ...prepared }: PreparedRun, seed: number): Simulation {
-  const ours = { ...scenario, timeline: [], expect: [], durationUs: DURATION_US };
-  const play = new Simulation({ ...prepared, isDeployment: false, scenario: ours }, seed, MODE);
-  play.runTo(0);
-  return play;
+  const openEnded = { ...scenario, timeline: [], expect: [], durationUs: DURATION_US };
+  const simulation = new Simulation({ ...prepared, isDeployment: false, scenario: openEnded }, seed, MODE);
+  simulation.runTo(0);
+  return simulation;
 }

@@ -1,4 +1,4 @@
-/** The log of a node, in Redis' and Sentinel's own format. */
+/** Formats a node's log as Redis and Sentinel write it. */
 import { unixUs } from '../../../models/calendar.ts';
 import { EVENTS, type EventName, isLogged } from '../../../models/events.ts';
 import { PID } from '../../../models/serverLog.ts';
@@ -6,7 +6,10 @@ import type { LogEntry } from '../../engine/worldHost.ts';
 import { formatCtime, formatStamp } from '../../util/text/calendar.ts';
 import type { Simulation } from '../run/simulation.ts';
 
-/** What a node has logged so far, in all its lives: `1:X 05 Jan 2026 09:00:30.123 # +sdown master mymaster 172.18.0.2 6379`. */
+/**
+ * Returns all lines that a node has logged, across restarts, such as `1:X 05 Jan 2026 09:00:30.123 # +sdown
+ * master mymaster 172.18.0.2 6379`.
+ */
 export function logOf({ cluster }: Simulation, node: string): string[] {
   const { logs, state } = cluster.world;
   if (logs === null) throw new Error('this play keeps no logs: consolePlay makes one that does');
@@ -17,34 +20,41 @@ export function logOf({ cluster }: Simulation, node: string): string[] {
   return logs.flatMap((entry) => {
     if (entry.process !== process) return [];
     const line = 'line' in entry ? entry.line : isSentinel ? sentinelLine(entry, clockOffsetUs) : null;
-    return line === null ? [] : [stamped(line, entry.wallUs)];
+    return line === null ? [] : [withTimestamp(line, entry.wallUs)];
   });
 }
 
-/** The time stands behind whoever writes; the handler of signals writes no calendar. */
-function stamped(line: string, wallUs: number): string {
+/**
+ * Inserts the timestamp after the `pid:role` prefix. Signal handler lines lack that prefix and stay
+ * unchanged.
+ */
+function withTimestamp(line: string, wallUs: number): string {
   if (!/^\d+:[XMSC] /.test(line)) return line;
   const stamp = formatStamp(Math.floor(unixUs(wallUs) / 1000));
   return line.replace(' ', ` ${stamp} `);
 }
 
-/** Events that are lines under another name; null: of the simulator alone. */
-const TEXTS: Readonly<Partial<Record<EventName, (message: string, clockOffsetUs: number) => string | null>>> =
-  {
-    'vote-received': (message) => message,
-    'user-failover': (message) => message,
-    'simulated-crash': (message) => message,
-    'shutdown-requested': () => 'User requested shutdown...',
-    'resolve-failed': (message) => `Failed to resolve hostname '${message}'`,
-    'next-failover-delay': (message, clockOffsetUs) => {
-      const at = formatCtime(Math.floor(unixUs(Number(message) + clockOffsetUs) / 1000));
-      return `Next failover delay: I will not start a failover before ${at}`;
-    },
-    'config-not-saved': (message) =>
-      `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${message}`,
-    'scripts-unmodelled': () => null,
-    exited: () => null,
-  };
+/**
+ * Log texts of the events that Sentinel does not log under their event name. Null marks simulator-only
+ * events.
+ */
+const EVENT_TEXTS: Readonly<
+  Partial<Record<EventName, (message: string, clockOffsetUs: number) => string | null>>
+> = {
+  'vote-received': (message) => message,
+  'user-failover': (message) => message,
+  'simulated-crash': (message) => message,
+  'shutdown-requested': () => 'User requested shutdown...',
+  'resolve-failed': (message) => `Failed to resolve hostname '${message}'`,
+  'next-failover-delay': (message, clockOffsetUs) => {
+    const at = formatCtime(Math.floor(unixUs(Number(message) + clockOffsetUs) / 1000));
+    return `Next failover delay: I will not start a failover before ${at}`;
+  },
+  'config-not-saved': (message) =>
+    `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${message}`,
+  'scripts-unmodelled': () => null,
+  exited: () => null,
+};
 
 function sentinelLine(
   { event, message }: Extract<LogEntry, { event: EventName }>,
@@ -52,8 +62,8 @@ function sentinelLine(
 ): string | null {
   if (event === 'fatal-config') return `*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n${message}`;
   if (!isLogged(event)) return null;
-  const own = TEXTS[event];
-  const text = own === undefined ? `${event} ${message}` : own(message, clockOffsetUs);
-  const mark = EVENTS[event].level === 'notice' ? '*' : '#';
-  return text === null ? null : `${PID}:X ${mark} ${text}`;
+  const formatText = EVENT_TEXTS[event];
+  const text = formatText === undefined ? `${event} ${message}` : formatText(message, clockOffsetUs);
+  const levelMark = EVENTS[event].level === 'notice' ? '*' : '#';
+  return text === null ? null : `${PID}:X ${levelMark} ${text}`;
 }

@@ -1,4 +1,4 @@
-/** What the Tab key offers: commands first, then names. */
+/** Tab completion for `sentinelsim shell`: commands, subcommands, events, and container and node names. */
 import { eventNames } from '../report/explain/glossary.ts';
 import { OWN_COMMANDS } from './ownCommands.ts';
 import type { Session } from './session.ts';
@@ -13,8 +13,8 @@ const COMMANDS = [
   'sleep',
 ];
 
-/** By what is typed before. */
-const NEXT: readonly (readonly [RegExp, readonly string[]])[] = [
+/** Completions by the pattern of the text before the current word. */
+const ARGUMENT_COMPLETIONS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^docker compose $/, ['down', 'exec', 'logs', 'ps', 'restart', 'start', 'stop', 'up -d']],
   [
     /^docker $/,
@@ -36,20 +36,20 @@ const NEXT: readonly (readonly [RegExp, readonly string[]])[] = [
   [/redis-cli .*\binfo $/i, ['clients', 'memory', 'persistence', 'replication', 'server', 'stats']],
 ];
 
-function wordsAfter(before: string, { host: { site } }: Session): readonly string[] {
+function candidatesAfter(before: string, { host: { site } }: Session): readonly string[] {
   if (before === '') return [...Object.keys(OWN_COMMANDS), ...COMMANDS];
   if (/^when $/.test(before)) return eventNames();
-  const next = NEXT.find(([pattern]) => pattern.test(before));
+  const next = ARGUMENT_COMPLETIONS.find(([pattern]) => pattern.test(before));
   if (next !== undefined) return next[1];
   const { redis, sentinels } = site.deployment;
   const nodes = [...redis, ...sentinels].map(({ name }) => name);
-  return [...new Set([...site.boxes.map(({ name }) => name), ...nodes, 'redis-cli'])];
+  return [...new Set([...site.containers.map(({ name }) => name), ...nodes, 'redis-cli'])];
 }
 
-/** As node's readline wants it: what may stand in place of the last word, and that word. */
+/** Completer for Node's readline: returns the completions of the last word, and that word. */
 export function completionsOf(line: string, session: Session): [string[], string] {
   const last = /\S*$/.exec(line)![0];
   const before = line.slice(0, line.length - last.length);
-  const found = wordsAfter(before, session).filter((word) => word.startsWith(last));
-  return [found.map((word) => `${word} `), last];
+  const matches = candidatesAfter(before, session).filter((word) => word.startsWith(last));
+  return [matches.map((word) => `${word} `), last];
 }

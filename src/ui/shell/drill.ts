@@ -1,4 +1,6 @@
-/** A fire drill: something is wrong, the clock runs, and nobody says what it is. */
+/**
+ * Incident drill for `sentinelsim shell --drill`: injects a hidden fault that the user must diagnose and fix.
+ */
 
 import { below, bitsOf } from '../../../models/random.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
@@ -13,10 +15,10 @@ import type { Session } from './session.ts';
 
 export const LABEL_WIDTH = 18;
 
-interface Trouble {
-  /** What was done, for the account. */
+interface DrillCase {
+  /** Describes the fault, for the debrief. */
   readonly was: (nodes: Nodes) => string;
-  /** What puts it right. */
+  /** Describes the fix, for the debrief. */
   readonly cure: (nodes: Nodes) => string;
   readonly faults: (nodes: Nodes) => readonly Fault[];
   readonly fits?: (nodes: Nodes) => boolean;
@@ -28,10 +30,10 @@ interface Nodes {
   readonly sentinels: readonly string[];
 }
 
-const majority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
+const sentinelMajority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
 
-/** The usual cases of a troubleshooting chapter. */
-const TROUBLES: readonly Trouble[] = [
+/** The typical cases of a troubleshooting guide. */
+const DRILL_CASES: readonly DrillCase[] = [
   {
     was: ({ master }) => `${master}, the master, was killed`,
     cure: ({ master, sentinels }) =>
@@ -46,10 +48,10 @@ const TROUBLES: readonly Trouble[] = [
   },
   {
     was: (nodes) =>
-      `${list(majority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
+      `${list(sentinelMajority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
     cure: (nodes) =>
-      `start ${list(majority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
-    faults: (nodes) => [crash(majority(nodes)), crash([nodes.master])],
+      `start ${list(sentinelMajority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
+    faults: (nodes) => [crash(sentinelMajority(nodes)), crash([nodes.master])],
     fits: ({ sentinels }) => sentinels.length > 1,
   },
   {
@@ -68,8 +70,8 @@ const TROUBLES: readonly Trouble[] = [
   },
 ];
 
-/** What it cost an application that writes. */
-function costOf({ name, gaps, lost }: RunClient): (readonly [string, string])[] {
+/** Returns the debrief rows for a client: its longest write outage and its lost writes. */
+function clientImpactRows({ name, gaps, lost }: RunClient): (readonly [string, string])[] {
   const longest = longestOutageMs.clippedAtZero(gaps);
   const lostCount = lost?.count ?? 0;
   return [
@@ -83,7 +85,7 @@ function costOf({ name, gaps, lost }: RunClient): (readonly [string, string])[] 
 
 export class Drill {
   readonly #seed: number;
-  #trouble: Trouble | null = null;
+  #case: DrillCase | null = null;
   #nodes: Nodes = { master: '', replicas: [], sentinels: [] };
 
   constructor(seed: number) {
@@ -98,12 +100,12 @@ export class Drill {
       replicas: deployment.redis.filter(({ config }) => config.replicaof !== null).map(({ name }) => name),
       sentinels: deployment.sentinels.map(({ name }) => name),
     };
-    const fitting = TROUBLES.filter(({ fits }) => fits?.(this.#nodes) ?? true);
-    this.#trouble = fitting[below(bitsOf(this.#seed, 'drill'), fitting.length)]!;
-    for (const verb of this.#trouble.faults(this.#nodes).flatMap(({ begin }) => begin)) {
-      const box = 'target' in verb ? site.boxOf(verb.target[0]!) : undefined;
-      if (verb.do === 'pause' && box !== undefined) site.pause(box);
-      else play.do(verb);
+    const applicable = DRILL_CASES.filter(({ fits }) => fits?.(this.#nodes) ?? true);
+    this.#case = applicable[below(bitsOf(this.#seed, 'drill'), applicable.length)]!;
+    for (const action of this.#case.faults(this.#nodes).flatMap(({ begin }) => begin)) {
+      const container = 'target' in action ? site.containerOf(action.target[0]!) : undefined;
+      if (action.do === 'pause' && container !== undefined) site.pause(container);
+      else play.do(action);
     }
   }
 
@@ -111,16 +113,16 @@ export class Drill {
     return isHealthy(host.site.play.cluster, this.#nodes.master);
   }
 
-  /** What it was, how long it took and what it cost. */
+  /** Formats the debrief: the fault, its fix, the time taken and the impact on clients. */
   account(session: Session): string {
     const { lines, host, nowUs } = session;
-    const isOver = this.isOver(session);
+    const isResolved = this.isOver(session);
     const took = span(nowUs / 1000);
     const rows: readonly (readonly [string, string])[] = [
-      ['what it was', this.#trouble!.was(this.#nodes)],
-      ['what cures it', this.#trouble!.cure(this.#nodes)],
-      ['your time', isOver ? `${took} until all was in order` : `${took}, and it is not in order yet`],
-      ...host.site.play.document().clients.flatMap(costOf),
+      ['what it was', this.#case!.was(this.#nodes)],
+      ['what cures it', this.#case!.cure(this.#nodes)],
+      ['your time', isResolved ? `${took} until all was in order` : `${took}, and it is not in order yet`],
+      ...host.site.play.document().clients.flatMap(clientImpactRows),
       ['you typed', count(lines.length, 'command')],
     ];
     return rows

@@ -1,42 +1,45 @@
-/** After an error about a name: which one was meant, or where it is known. */
+/** Hints for errors about unknown container, service and host names in `sentinelsim shell`. */
 
 import type { DockerRuntime } from '../../experiment/host/containers/site.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
 
-function containerHint(name: string, { boxes }: DockerRuntime): string {
-  const ofService = boxes.find(({ service, isRemoved }) => service.name === name && !isRemoved);
-  if (ofService !== undefined) return `${name} is a service; its container is ${ofService.name}`;
+function containerHint(name: string, { containers }: DockerRuntime): string {
+  const match = containers.find(({ service, isRemoved }) => service.name === name && !isRemoved);
+  if (match !== undefined) return `${name} is a service; its container is ${match.name}`;
   return suggestion(
     name,
-    boxes.filter(({ isRemoved }) => !isRemoved).map((box) => box.name),
+    containers.filter(({ isRemoved }) => !isRemoved).map((container) => container.name),
   );
 }
 
-function serviceHint(name: string, { boxes }: DockerRuntime): string {
-  const ofContainer = boxes.find((box) => box.name === name);
-  if (ofContainer !== undefined) return `${name} is a container; its service is ${ofContainer.service.name}`;
-  return suggestion(name, [...new Set(boxes.map(({ service }) => service.name))]);
+function serviceHint(name: string, { containers }: DockerRuntime): string {
+  const match = containers.find((container) => container.name === name);
+  if (match !== undefined) return `${name} is a container; its service is ${match.service.name}`;
+  return suggestion(name, [...new Set(containers.map(({ service }) => service.name))]);
 }
 
-/** Names of the network of the containers lead nowhere on the host, as with a real Docker. */
-function hostNameHint(name: string, site: DockerRuntime): string {
-  const box = site.boxes.find(({ service, nodes }) => service.name === name || nodes.includes(name));
-  // While it is stopped nobody knows it; pods are not Docker's.
-  if (box === undefined || !site.isRunning(box) || site.project === null) return '';
-  return `only containers know the name ${name}: docker exec ${box.name} redis-cli …`;
+/** Explains that container hostnames do not resolve on the Docker host, as with real Docker. */
+function hostNameHint(name: string, runtime: DockerRuntime): string {
+  const container = runtime.containers.find(
+    ({ service, nodes }) => service.name === name || nodes.includes(name),
+  );
+  // No hint for a stopped container, whose hostname resolves nowhere, or for pods, which `docker exec` cannot
+  // reach.
+  if (container === undefined || !runtime.isRunning(container) || runtime.project === null) return '';
+  return `only containers know the name ${name}: docker exec ${container.name} redis-cli …`;
 }
 
-const HINTS: readonly (readonly [RegExp, (name: string, site: DockerRuntime) => string])[] = [
+const HINTS: readonly (readonly [RegExp, (name: string, runtime: DockerRuntime) => string])[] = [
   [/No such container: (\S+)/, containerHint],
   [/no such service: (\S+)/, serviceHint],
   [/^redis-cli[\s\S]*\nCould not connect to Redis at (\S+):\d+: Name or service not known/, hostNameHint],
 ];
 
-/** What helps whoever typed this line and reads this error, or an empty text. */
-export function hintFor(line: string, stderr: string, site: DockerRuntime): string {
+/** Returns a hint for a command line and its error output. Empty if there is none. */
+export function hintFor(line: string, stderr: string, runtime: DockerRuntime): string {
   for (const [pattern, hint] of HINTS) {
     const name = pattern.exec(`${line.trim()}\n${stderr}`)?.[1];
-    if (name !== undefined) return hint(name, site);
+    if (name !== undefined) return hint(name, runtime);
   }
   return '';
 }

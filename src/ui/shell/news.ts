@@ -1,4 +1,7 @@
-/** What has happened to a cluster since somebody last looked: a sentence for each thing, whoever noticed it. */
+/**
+ * Reports new cluster events in `sentinelsim shell`: one sentence per event, merged across the nodes that
+ * logged it.
+ */
 import type { EventName } from '../../../models/events.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
@@ -9,15 +12,18 @@ import { list, moment } from '../../util/text/numbers.ts';
 import type { Paint } from '../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 
-interface Item extends RunEvent {
+interface MergedEvent extends RunEvent {
   readonly nodes: string[];
 }
 
-/** `who`: those that said it; `s`: the ending of their verb; `what`: the instance that it is about, or the rest of the line. */
-type Sentence = (who: string, s: string, what: string) => string;
+/**
+ * Builds an event's sentence. `who`: the nodes that logged the event; `s`: the verb ending, `s` or empty;
+ * `what`: the instance that the event is about, or its message.
+ */
+type SentenceTemplate = (who: string, s: string, what: string) => string;
 
-/** What changes something for whoever uses the cluster; the rest is in the logs. */
-const SENTENCES: Readonly<Partial<Record<EventName, Sentence>>> = {
+/** Sentences for the events that matter to users of the cluster. Other events appear only in the logs. */
+const SENTENCES: Readonly<Partial<Record<EventName, SentenceTemplate>>> = {
   '+sdown': (who, s, what) => `${who} hold${s} ${what} for down`,
   '-sdown': (who, s, what) => `${who} see${s} ${what} again`,
   '+odown': (_who, _s, what) => `enough Sentinels hold ${what} for down`,
@@ -44,24 +50,27 @@ const SENTENCES: Readonly<Partial<Record<EventName, Sentence>>> = {
 const TIME_WIDTH = 11;
 const INDENT = TIME_WIDTH + 2;
 
-/** Of an instance the name, of a switch the new master, else the whole message. */
+/**
+ * Returns the instance name of a Sentinel event, the new master of `+switch-master`, or else the whole
+ * message.
+ */
 function subjectOf({ event, message }: RunEvent): string {
   const words = message.split(' ');
   if (event === '+switch-master') return words[3] ?? '';
   if (!/^[+-]/.test(event)) return message;
-  // Sentinel knows it by its address alone, and has none.
+  // Sentinel names a replica by its address, which is empty if the hostname does not resolve.
   return (words[0] === 'sentinel' ? words[1] : words[2]) || 'a replica whose name is gone';
 }
 
-/** Whom a sentence is about. */
-function whoOf(nodes: readonly string[], { sentinels }: Deployment): string {
+/** Formats the nodes that logged an event, as a list or as `all Sentinels`. */
+function formatNodes(nodes: readonly string[], { sentinels }: Deployment): string {
   const areAll = nodes.length > 1 && sentinels.length === nodes.length;
   return areAll && sentinels.every(({ name }) => nodes.includes(name)) ? 'all Sentinels' : list(nodes);
 }
 
-function linesOf(item: Item, deployment: Deployment, paint: Paint): string[] {
+function eventLines(item: MergedEvent, deployment: Deployment, paint: Paint): string[] {
   const sentence = SENTENCES[item.event as EventName]!;
-  const who = whoOf(item.nodes, deployment);
+  const who = formatNodes(item.nodes, deployment);
   const text = sentence(who, item.nodes.length === 1 ? 's' : '', subjectOf(item));
   return wrap(`${text} (${item.event})`, PAGE_WIDTH - INDENT).map((line, index) =>
     index === 0
@@ -70,32 +79,32 @@ function linesOf(item: Item, deployment: Deployment, paint: Paint): string[] {
   );
 }
 
-/** Tells what is new each time that it is asked. */
+/** Formats the events that occurred since the previous read. */
 export class News {
-  readonly #play: Simulation;
-  #seen = 0;
+  readonly #simulation: Simulation;
+  #readCount = 0;
 
-  constructor(play: Simulation) {
-    this.#play = play;
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
     this.skip();
   }
 
-  /** Forgets what has happened so far. */
+  /** Marks all events so far as read. */
   skip(): void {
-    this.#seen = this.#play.recorder.announcements.length;
+    this.#readCount = this.#simulation.recorder.announcements.length;
   }
 
   tell(paint: Paint): string[] {
-    const { recorder, cluster, zeroUs } = this.#play;
-    const fresh = recorder.announcements.slice(this.#seen).filter(({ event }) => event in SENTENCES);
+    const { recorder, cluster, zeroUs } = this.#simulation;
+    const fresh = recorder.announcements.slice(this.#readCount).filter(({ event }) => event in SENTENCES);
     this.skip();
-    const items = new Map<string, Item>();
+    const items = new Map<string, MergedEvent>();
     for (const event of toRunEvents(fresh, namingOf(cluster), zeroUs).events) {
       const key = `${event.event} ${subjectOf(event)}`;
-      const known = items.get(key);
-      if (known === undefined) items.set(key, { ...event, nodes: [event.node] });
-      else if (!known.nodes.includes(event.node)) known.nodes.push(event.node);
+      const existing = items.get(key);
+      if (existing === undefined) items.set(key, { ...event, nodes: [event.node] });
+      else if (!existing.nodes.includes(event.node)) existing.nodes.push(event.node);
     }
-    return [...items.values()].flatMap((item) => linesOf(item, cluster.scenario.deployment, paint));
+    return [...items.values()].flatMap((item) => eventLines(item, cluster.scenario.deployment, paint));
   }
 }

@@ -1,4 +1,4 @@
-/** What the shell knows beside the commands of operators. */
+/** The built-in commands of `sentinelsim shell`, such as `wait`, `when`, `back` and `why`. */
 
 import { explainRun } from '../../analysis/explain/explain.ts';
 import { suggestion } from '../../util/parsing/nearest.ts';
@@ -8,53 +8,53 @@ import { eventNames } from '../report/explain/glossary.ts';
 import { explanationText } from '../report/explain/text.ts';
 import type { OwnCommand, Session } from './session.ts';
 
-/** Whoever waits for something gives up after so long. */
-const LONGEST_WAIT_MS = 600_000;
+/** Simulated time after which `when` stops waiting for its event. */
+const MAX_WAIT_MS = 600_000;
 
-function durationIn(text: string | undefined): number | null {
+function parseDurationUs(text: string | undefined): number | null {
   return text === undefined ? null : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
 }
 
 function wait(session: Session, [text]: readonly string[]): string {
-  const us = durationIn(text);
+  const us = parseDurationUs(text);
   if (us === null) return `wait ${text ?? ''}: a duration is expected, such as wait 10s\n`;
   session.pass(us);
   return '';
 }
 
-function eventCalled(text: string): string | undefined {
+function findEventName(text: string): string | undefined {
   const names = eventNames();
   return [text, `+${text}`, `-${text}`].find((name) => names.includes(name));
 }
 
 function when(session: Session, [text = '', node]: readonly string[]): string {
-  const event = eventCalled(text);
+  const event = findEventName(text);
   if (event === undefined) {
     const hint = suggestion(text, eventNames());
     return `when ${text}: an event is expected, such as when +switch-master${hint === '' ? '' : `; ${hint}`}\n`;
   }
   const { site } = session.host;
   const { announcements } = site.play.recorder;
-  let seen = announcements.length;
-  let isThere = false;
-  const isHeard = () => {
-    isThere ||= announcements
-      .slice(seen)
+  let checkedCount = announcements.length;
+  let isFound = false;
+  const hasOccurred = () => {
+    isFound ||= announcements
+      .slice(checkedCount)
       .some((each) => each.event === event && (node === undefined || each.node === node));
-    seen = announcements.length;
-    return isThere;
+    checkedCount = announcements.length;
+    return isFound;
   };
-  if (site.passUntil(isHeard, LONGEST_WAIT_MS)) return '';
-  return `no ${event} in ${setting(LONGEST_WAIT_MS)}\n`;
+  if (site.passUntil(hasOccurred, MAX_WAIT_MS)) return '';
+  return `no ${event} in ${setting(MAX_WAIT_MS)}\n`;
 }
 
 async function back(session: Session, [text]: readonly string[]): Promise<string> {
-  const us = durationIn(text);
+  const us = parseDurationUs(text);
   if (us === null) return `back ${text ?? ''}: a duration is expected, such as back 5s\n`;
   if (session.opening.drill !== undefined) return 'There is no way back in a drill.\n';
-  const under = await session.goBack(Math.max(0, session.nowUs - us));
+  const interruptedLine = await session.goBack(Math.max(0, session.nowUs - us));
   const at = moment(session.nowUs / 1000);
-  return under === null ? `back at ${at}\n` : `back at ${at}, before: ${under}\n`;
+  return interruptedLine === null ? `back at ${at}\n` : `back at ${at}, before: ${interruptedLine}\n`;
 }
 
 function why(session: Session): string {
@@ -63,7 +63,7 @@ function why(session: Session): string {
   const scenario = { ...prepared.scenario, durationUs: nowUs };
   const { findings, ...about } = explainRun({ ...prepared, scenario }, seed);
   const text = explanationText({ ...about, findings }, paint);
-  // Its first lines are about the run, which whoever types knows.
+  // Drop the first paragraph, which describes a run that the user already knows.
   return `${text.slice(text.indexOf('\n\n') + 2)}\n`;
 }
 

@@ -1,4 +1,7 @@
-/** `sentinelsim shell`: lines typed by hand into a simulated cluster, and the way back through them. */
+/**
+ * A session of `sentinelsim shell`: runs the user's input on a simulated cluster, and rewinds by replaying
+ * the history.
+ */
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
@@ -7,7 +10,7 @@ import type { Paint } from '../../util/text/paint.ts';
 import { hintFor } from './hints.ts';
 import { News } from './news.ts';
 
-/** What the shell itself knows, beside the commands of operators. */
+/** A command that the session handles itself instead of passing it to the host's shell. */
 export interface OwnCommand {
   readonly usage: string;
   readonly about: string;
@@ -15,19 +18,19 @@ export interface OwnCommand {
 }
 
 export interface Opening {
-  /** The cluster at time zero, the same each time. */
+  /** Creates the host at time zero. Must be deterministic, because rewinding calls it again. */
   open(): DockerHost;
   readonly seed: number;
   readonly paint: Paint;
-  /** A scenario file of what was typed. */
+  /** Saves the session as a scenario file and returns the message to print. */
   saved(host: DockerHost, file: string): string;
   readonly commands: Readonly<Record<string, OwnCommand>>;
-  /** Something goes wrong at time zero, and nobody tells what. */
+  /** Set in a drill: injects a hidden fault at time zero. */
   readonly drill?: { begin(host: DockerHost): void };
 }
 
-/** A line that was typed, with the time that it took. */
-interface Line {
+/** An entered line with its simulated start and end times. */
+interface HistoryEntry {
   readonly text: string;
   readonly fromUs: number;
   readonly toUs: number;
@@ -38,13 +41,13 @@ export class Session {
   host: DockerHost;
   news: News;
   isOver = false;
-  #lines: Line[] = [];
+  #lines: HistoryEntry[] = [];
 
-  constructor(opening: Opening) {
-    this.opening = opening;
-    this.host = opening.open();
+  constructor(options: Opening) {
+    this.opening = options;
+    this.host = options.open();
     this.news = new News(this.host.site.play);
-    opening.drill?.begin(this.host);
+    options.drill?.begin(this.host);
   }
 
   get nowUs(): number {
@@ -55,28 +58,28 @@ export class Session {
     return `${moment(this.nowUs / 1000)} $ `;
   }
 
-  /** What was typed so far, with its times. */
-  get lines(): readonly Line[] {
+  /** The lines entered so far. */
+  get lines(): readonly HistoryEntry[] {
     return this.#lines;
   }
 
-  /** Whoever thinks takes time. */
+  /** Advances simulated time, such as the user's thinking time between two lines. */
   pass(us: number): void {
     this.host.site.pass(us);
   }
 
-  /** Runs a line; gives what the screen shows, and what has happened meanwhile. */
+  /** Runs a line and returns its output, followed by the cluster events that occurred meanwhile. */
   async enter(text: string): Promise<string> {
-    if (text.trim() === '') return this.#news();
+    if (text.trim() === '') return this.#newEventsText();
     const fromUs = this.nowUs;
-    const shown = await this.#run(text);
-    // Whoever went back has left this line behind.
+    const output = await this.#run(text);
+    // A `back` command that rewound time is not added to the history.
     if (this.nowUs >= fromUs) this.#lines.push({ text, fromUs, toUs: this.nowUs });
-    return shown + this.#news();
+    return output + this.#newEventsText();
   }
 
-  /** In a drill nobody tells. */
-  #news(): string {
+  /** Formats the new cluster events. A drill hides them. */
+  #newEventsText(): string {
     if (this.opening.drill !== undefined) return '';
     return this.news
       .tell(this.opening.paint)
@@ -86,30 +89,33 @@ export class Session {
 
   async #run(text: string): Promise<string> {
     const [name = '', ...args] = text.trim().split(/\s+/);
-    const own = lookUp(this.opening.commands, name);
-    if (own !== undefined) return own.run(this, args);
+    const builtin = lookUp(this.opening.commands, name);
+    if (builtin !== undefined) return builtin.run(this, args);
     const { stdout, stderr } = await this.host.shell.type(text);
     this.host.site.pass(0);
     const hint = hintFor(text, stderr, this.host.site);
-    // Warnings come before what they are about.
+    // Print stderr first, so that warnings precede the output that they concern.
     return (
-      ending(stderr.replaceAll('\r', '')) +
-      ending(hint === '' ? '' : this.opening.paint.dim(`hint: ${hint}`)) +
-      ending(stdout.replaceAll('\r', ''))
+      withNewline(stderr.replaceAll('\r', '')) +
+      withNewline(hint === '' ? '' : this.opening.paint.dim(`hint: ${hint}`)) +
+      withNewline(stdout.replaceAll('\r', ''))
     );
   }
 
-  /** Plays everything anew up to this instant; gives the line before which it stands, if one was under way. */
+  /**
+   * Rewinds to `toUs` by replaying the history on a new host. If a command was running at that time, stops
+   * just before the command and returns its text; otherwise returns null.
+   */
   async goBack(toUs: number): Promise<string | null> {
     const lines = this.#lines;
     this.host = this.opening.open();
     this.news = new News(this.host.site.play);
     this.opening.drill?.begin(this.host);
     this.#lines = [];
-    let under: string | null = null;
+    let interruptedLine: string | null = null;
     for (const line of lines) {
       if (line.toUs > toUs) {
-        if (line.fromUs < toUs && !/^(wait|when)\b/.test(line.text)) under = line.text;
+        if (line.fromUs < toUs && !/^(wait|when)\b/.test(line.text)) interruptedLine = line.text;
         break;
       }
       this.pass(line.fromUs - this.nowUs);
@@ -117,13 +123,13 @@ export class Session {
       this.#lines.push(line);
     }
     const last = this.#lines.at(-1)?.toUs ?? 0;
-    const underFromUs = lines[this.#lines.length]?.fromUs ?? toUs;
-    this.pass(Math.max(last, under === null ? toUs : underFromUs) - this.nowUs);
+    const interruptedFromUs = lines[this.#lines.length]?.fromUs ?? toUs;
+    this.pass(Math.max(last, interruptedLine === null ? toUs : interruptedFromUs) - this.nowUs);
     this.news.skip();
-    return under;
+    return interruptedLine;
   }
 }
 
-function ending(text: string): string {
+function withNewline(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n`;
 }

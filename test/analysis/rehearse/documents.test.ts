@@ -1,4 +1,7 @@
-/** Documents in the styles that people use, each with the truth about its steps. */
+/**
+ * Rehearses sample runbooks in various styles and compares each step's verdict with the runbook's `.truth`
+ * file.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -7,14 +10,14 @@ import { rehearse } from '../../../src/analysis/rehearse/rehearse.ts';
 
 const FOLDER = fileURLToPath(new URL('./documents', import.meta.url));
 
-interface Truth {
+interface ExpectedVerdict {
   readonly from: number;
-  /** Null: `from` is the number of a step, not a line. */
+  /** Last line of the range. Null if `from` is a step number instead of a line number. */
   readonly to: number | null;
   readonly verdict: string;
 }
 
-function truthIn(text: string): Truth[] {
+function parseTruthFile(text: string): ExpectedVerdict[] {
   return [...text.matchAll(/^(\d+)(?:-(\d+))? (ok|wrong|skip)\b/gm)].map(([, from, to, verdict]) => ({
     from: Number(from),
     to: to === undefined ? null : Number(to),
@@ -22,10 +25,10 @@ function truthIn(text: string): Truth[] {
   }));
 }
 
-/** A stretch of a script is wrong if anything in it is. */
-function saidOf(blocks: readonly Block[], { from, to }: Truth): string | undefined {
-  const own = blocks.filter(({ n, line }) => (to === null ? n === from : line >= from && line <= to));
-  return ['wrong', 'ok', 'skip'].find((verdict) => own.some((block) => block.verdict === verdict));
+/** Returns the verdict for a step or line range. A range is `wrong` if any step in it is. */
+function actualVerdict(steps: readonly Block[], { from, to }: ExpectedVerdict): string | undefined {
+  const matching = steps.filter(({ n, line }) => (to === null ? n === from : line >= from && line <= to));
+  return ['wrong', 'ok', 'skip'].find((verdict) => matching.some((step) => step.verdict === verdict));
 }
 
 const documents = readdirSync(FOLDER).flatMap((deployment) =>
@@ -38,11 +41,11 @@ const documents = readdirSync(FOLDER).flatMap((deployment) =>
     })),
 );
 
-describe('each step is judged as the truth about it says', () => {
+describe('each step gets the verdict listed in its .truth file', () => {
   test.each(documents)('$deployment/$file', async ({ deployment, truth, file }) => {
     const folder = `${FOLDER}/${deployment}`;
     const { blocks } = await rehearse(`${folder}/${file}`, folder, {}, 1);
-    const truths = truthIn(readFileSync(`${folder}/${truth}`, 'utf8'));
-    expect(truths.map((each) => ({ ...each, verdict: saidOf(blocks, each) }))).toEqual(truths);
+    const expected = parseTruthFile(readFileSync(`${folder}/${truth}`, 'utf8'));
+    expect(expected.map((each) => ({ ...each, verdict: actualVerdict(blocks, each) }))).toEqual(expected);
   });
 });

@@ -1,4 +1,4 @@
-/** What holds for every rehearsal: nothing real is touched, whatever a document asks for, and the reports say what matters first. */
+/** Tests `rehearse`: isolation from the real machine, claim checking and the report formats. */
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const EXAMPLE = fileURLToPath(new URL('../../../examples/redis-ha', import.meta.
 const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const block = (text: string) => `\`\`\`bash\n${text}\n\`\`\`\n`;
+const codeBlock = (text: string) => `\`\`\`bash\n${text}\n\`\`\`\n`;
 
 async function verdictsOf(...texts: readonly string[]) {
   const file = join(folder, 'document.md');
@@ -24,84 +24,87 @@ async function verdictsOf(...texts: readonly string[]) {
   return blocks.map(({ verdict }) => verdict);
 }
 
-describe('hostile documents', () => {
+describe('hostile runbooks', () => {
   test.each([
     'while [ 1 -lt 2 ]; do :; done',
     'x=a; for i in $(seq 1 60); do x=$x$x; done; docker ps',
     'seq 1 100000000 | docker exec -i redis-master redis-cli',
-  ])('%s comes to an end, and the next step is played', async (text) => {
-    expect(await verdictsOf(block(text), block('docker exec redis-master redis-cli ping'))).toEqual([
+  ])('%s is aborted and the next step still runs', async (text) => {
+    expect(await verdictsOf(codeBlock(text), codeBlock('docker exec redis-master redis-cli ping'))).toEqual([
       'wrong',
       'ok',
     ]);
   });
 
-  test('a fork bomb does nothing', async () => {
-    expect(await verdictsOf(block(':(){ :|:& };:'), block('docker ps'))).toHaveLength(2);
+  test('a fork bomb has no effect', async () => {
+    expect(await verdictsOf(codeBlock(':(){ :|:& };:'), codeBlock('docker ps'))).toHaveLength(2);
   });
 
-  test('files of this machine are neither read nor written', async () => {
+  test('real files are neither read nor written', async () => {
     const before = readdirSync(SHOP);
     const target = join(folder, 'written');
     const text = `cat /etc/passwd | grep root && docker ps\necho x > ${target}\nrm -rf / ${SHOP}/*\ntouch ${SHOP}/new`;
-    await verdictsOf(block(text));
+    await verdictsOf(codeBlock(text));
     expect(existsSync(target)).toBe(false);
     expect(readdirSync(SHOP)).toEqual(before);
   });
 });
 
-describe('promises', () => {
-  test('a sentence that promises a new master is held against what Sentinel says', async () => {
-    const ask = 'docker exec sentinel-1 redis-cli -p 26379 sentinel get-master-addr-by-name mymaster';
-    const early = ['Another node has taken over:', block(`docker stop redis-master\nsleep 1\n${ask}`)];
-    const late = ['Another node has taken over:', block(`docker stop redis-master\nsleep 15\n${ask}`)];
+describe('claims', () => {
+  test("a claim of a new master is checked against the Sentinel's reply", async () => {
+    const query = 'docker exec sentinel-1 redis-cli -p 26379 sentinel get-master-addr-by-name mymaster';
+    const early = ['Another node has taken over:', codeBlock(`docker stop redis-master\nsleep 1\n${query}`)];
+    const late = ['Another node has taken over:', codeBlock(`docker stop redis-master\nsleep 15\n${query}`)];
     expect(await verdictsOf(...early)).toEqual(['wrong']);
     expect(await verdictsOf(...late)).toEqual(['ok']);
   });
 });
 
-describe('what is no mistake', () => {
+describe('valid steps are not reported as wrong', () => {
   const info = (name: string) => `docker exec ${name} redis-cli info replication`;
 
   test.each([
-    ['a line that goes on, in a file from Windows', [block('docker exec redis-master redis-cli \\\n  ping')]],
+    [
+      'a line that goes on, in a file from Windows',
+      [codeBlock('docker exec redis-master redis-cli \\\n  ping')],
+    ],
     [
       'a remark behind an open prompt',
-      [block('docker exec -it redis-master redis-cli\n\n# Ask a Sentinel\ndocker ps')],
+      [codeBlock('docker exec -it redis-master redis-cli\n\n# Ask a Sentinel\ndocker ps')],
     ],
-    ['one of two roles', [block(info('redis-master')), 'You see `role:slave` or `role:master`.']],
-    ['a case that is not so', [block(info('redis-master')), 'If another node is master, ask that one.']],
+    ['one of two roles', [codeBlock(info('redis-master')), 'You see `role:slave` or `role:master`.']],
+    ['a case that is not so', [codeBlock(info('redis-master')), 'If another node is master, ask that one.']],
   ])('%s', async (_, texts) => {
     expect(await verdictsOf(texts.join('\n').replaceAll('\n', '\r\n'))).toEqual(['ok']);
   });
 
-  test('a service that the reader has to name', async () => {
-    expect(await verdictsOf(block('docker compose logs -f [service-name]'))).toEqual(['skip']);
+  test('a step with a service name placeholder is skipped', async () => {
+    expect(await verdictsOf(codeBlock('docker compose logs -f [service-name]'))).toEqual(['skip']);
   });
 });
 
-describe('the runbook of the example', () => {
-  const rehearsed = rehearse(join(EXAMPLE, 'RUNBOOK.md'), EXAMPLE, {}, 1);
+describe('the example runbook', () => {
+  const report = rehearse(join(EXAMPLE, 'RUNBOOK.md'), EXAMPLE, {}, 1);
 
-  test('begins with what does not do what it says, within 100 columns', async () => {
-    const text = rehearsedText(await rehearsed, false, createPaint(false));
+  test('the text report starts with the number of failed steps and fits in 100 columns', async () => {
+    const text = rehearsedText(await report, false, createPaint(false));
     expect(text.split('\n')[0]).toMatch(/^\d+ of \d+ steps (?:do|does) not do what the document says\.$/);
     expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
   });
 
-  test('is written back with its boxes ticked', async () => {
-    const text = rehearsedMarkdown(await rehearsed);
+  test('the Markdown report fills in the checkboxes', async () => {
+    const text = rehearsedMarkdown(await report);
     expect(text).toMatch(/- \[x\] .*failover.*✓/i);
     expect(text).toMatch(/- \[ \] .*password.*✗/i);
   });
 
-  test('is a page without scripts', async () => {
-    const page = rehearsedPage(await rehearsed);
+  test('the HTML report contains no scripts', async () => {
+    const page = rehearsedPage(await report);
     expect(page).toContain('Does the document do what it says?');
     expect(page).not.toContain('<script');
   });
 
-  test('has a test of the failover that passes', async () => {
+  test('the failover test script passes', async () => {
     const { blocks } = await rehearse(join(EXAMPLE, 'test_redis_failover.sh'), EXAMPLE, {}, 1);
     expect(blocks.filter(({ verdict }) => verdict === 'wrong')).toEqual([]);
     expect(blocks.filter(({ verdict }) => verdict === 'ok')).toHaveLength(8);

@@ -1,4 +1,7 @@
-/** What people type at servers and Sentinels, each with what else it brings out: errors, formats, odd words. A line after `<<` is the input. */
+/**
+ * redis-cli command lines for comparing simulated with real servers and Sentinels. They cover common
+ * commands, errors, output formats and invalid arguments. Text after `<<` is passed as stdin.
+ */
 
 export const AT_SERVERS: readonly string[] = String.raw`
 ping

@@ -1,4 +1,7 @@
-/** The same commands at a real Redis 7.0.15 and at a simulated one: words, fields and formats must be equal. */
+/**
+ * Helpers that run redis-cli against a real Redis 7.0.15 and a simulated one, and normalise the output for
+ * comparison.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -31,14 +34,14 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** A master and a replica in sync, and a Sentinel that knows both, on the loopback device. */
+/** Starts a real master, a synced replica and a Sentinel that knows both, on the loopback interface. */
 export async function startCluster(folder: string): Promise<RealCluster> {
   const [master, replica, sentinel] = [await freePort(), await freePort(), await freePort()];
   const started: ChildProcess[] = [];
   const start = (program: string, ...args: string[]) =>
     started.push(spawn(program, args, { cwd: folder, stdio: 'ignore' }));
   start('redis-server', '--port', `${master}`, '--save', '900 1', '--repl-diskless-sync-delay', '0');
-  await until(() => typedThere(master, ['PING']).exitCode === 0);
+  await waitUntil(() => typedThere(master, ['PING']).exitCode === 0);
   start(
     'redis-server',
     '--port',
@@ -48,46 +51,49 @@ export async function startCluster(folder: string): Promise<RealCluster> {
     '--replicaof',
     `127.0.0.1 ${master}`,
   );
-  await until(() => typedThere(master, ['INFO', 'replication']).stdout.includes('state=online'));
+  await waitUntil(() => typedThere(master, ['INFO', 'replication']).stdout.includes('state=online'));
   const monitor = `sentinel monitor mymaster 127.0.0.1 ${master} 1`;
   writeFileSync(join(folder, 's.conf'), `port ${sentinel}\n${monitor}\nsentinel resolve-hostnames yes\n`);
   start('redis-sentinel', join(folder, 's.conf'));
-  await until(() =>
+  await waitUntil(() =>
     typedThere(sentinel, ['SENTINEL', 'replicas', 'mymaster']).stdout.includes('master-host'),
   );
   return { master, sentinel, stop: () => started.map((each) => each.kill('SIGKILL')) };
 }
 
-async function until(holds: () => boolean): Promise<void> {
-  for (let tries = 0; !holds(); tries++) {
+async function waitUntil(condition: () => boolean): Promise<void> {
+  for (let tries = 0; !condition(); tries++) {
     if (tries > 200) throw new Error('the real cluster does not get ready');
     await sleep(100);
   }
 }
 
-export function typedHere(play: Simulation, node: string, words: readonly string[], stdin = ''): Heard {
-  const { stdout, stderr, exitCode } = redisCli(play, node, words, { stdin, tty: false, env: {} });
+export function typedHere(simulation: Simulation, node: string, args: readonly string[], stdin = ''): Heard {
+  const { stdout, stderr, exitCode } = redisCli(simulation, node, args, { stdin, tty: false, env: {} });
   return { stdout, stderr, exitCode };
 }
 
-export function typedThere(port: number, words: readonly string[], stdin = ''): Heard {
+export function typedThere(port: number, args: readonly string[], stdin = ''): Heard {
   const { REDISCLI_AUTH: _, ...env } = process.env;
-  const real = spawnSync('redis-cli', ['-p', `${port}`, ...words], { input: stdin, encoding: 'utf8', env });
+  const real = spawnSync('redis-cli', ['-p', `${port}`, ...args], { input: stdin, encoding: 'utf8', env });
   return { stdout: real.stdout, stderr: real.stderr, exitCode: real.status ?? -1 };
 }
 
-/** What differs between any two machines, in INFO. */
-const OF_THE_MACHINE = /\b(redis_build_id|os|gcc_version|executable|config_file|mem_allocator):[^\r\n\\]*/g;
+/** INFO fields whose values depend on the machine. */
+const MACHINE_FIELDS = /\b(redis_build_id|os|gcc_version|executable|config_file|mem_allocator):[^\r\n\\]*/g;
 
-/** What differs between any two clusters: numbers, ids, addresses and times; the names of fields and all words stay. */
-function shapeOf(text: string): string {
+/**
+ * Masks values that differ between clusters (numbers, ids, addresses, times), keeping field names and all
+ * other text.
+ */
+function maskValues(text: string): string {
   return (
     text
-      .replace(OF_THE_MACHINE, '$1:')
+      .replace(MACHINE_FIELDS, '$1:')
       .replace(/\b\d+(\.\d+)?[BKMG]\b/g, 'SIZE')
       .replace(/\b[0-9a-f]{40}\b/g, 'ID')
       .replace(/\bsentinel-[0-9a-f]{8}-/g, 'sentinel-ID-')
-      // What the others have sent last is a matter of the instant.
+      // The last command of another client depends on timing.
       .replace(/ cmd=(ping|info|publish|replconf) /g, ' cmd=LAST ')
       .replace(/\b\d{1,3}(\.\d{1,3}){3}\b/g, 'ADDRESS')
       .replace(/-?\d+(\.\d+)?/g, '#')
@@ -95,5 +101,5 @@ function shapeOf(text: string): string {
 }
 
 export function shape({ stdout, stderr, exitCode }: Heard): Heard {
-  return { stdout: shapeOf(stdout), stderr: shapeOf(stderr), exitCode };
+  return { stdout: maskValues(stdout), stderr: maskValues(stderr), exitCode };
 }

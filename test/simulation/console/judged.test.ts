@@ -18,10 +18,10 @@ topology:
 duration: 1s
 `;
 
-describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: beside a real Redis 7.0.15', () => {
+describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: compared with a real Redis 7.0.15', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-judged-'));
   writeFileSync(join(folder, 'judged.yaml'), SCENARIO);
-  const play = consolePlay(prepare(join(folder, 'judged.yaml')), 1);
+  const simulation = consolePlay(prepare(join(folder, 'judged.yaml')), 1);
   let real: RealCluster;
 
   beforeAll(async () => {
@@ -32,22 +32,22 @@ describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: beside a real Red
     rmSync(folder, { recursive: true, force: true });
   });
 
-  function both(line: string, node: string, port: number, options: readonly string[]) {
-    const [typed = '', input = ''] = line.split('<<');
-    const words = typed.split(' ').filter(Boolean);
+  function expectSameOutput(line: string, node: string, port: number, options: readonly string[]) {
+    const [command = '', input = ''] = line.split('<<');
+    const args = command.split(' ').filter(Boolean);
     const stdin = input.trim().replaceAll('\\n', '\n');
-    const here = typedHere(play, node, [...options, ...words], stdin);
-    const there = typedThere(port, words, stdin);
-    expect(shape(here), line).toEqual(shape(there));
+    const simulated = typedHere(simulation, node, [...options, ...args], stdin);
+    const reference = typedThere(port, args, stdin);
+    expect(shape(simulated), line).toEqual(shape(reference));
   }
 
-  test('redis-cli prints the same at a server', () => {
-    for (const line of AT_SERVERS) both(line, 'm', real.master, []);
+  test('redis-cli prints the same output for a real and a simulated server', () => {
+    for (const line of AT_SERVERS) expectSameOutput(line, 'm', real.master, []);
   }, 120_000);
 
-  test('redis-cli prints the same at a Sentinel', () => {
-    // Its connection was killed at the server.
-    play.runTo(play.nowUs + 5_000_000);
-    for (const line of AT_SENTINELS) both(line, 's', real.sentinel, ['-p', '26379']);
+  test('redis-cli prints the same output for a real and a simulated Sentinel', () => {
+    // Let the Sentinel reconnect: the previous test killed its connection to the server.
+    simulation.runTo(simulation.nowUs + 5_000_000);
+    for (const line of AT_SENTINELS) expectSameOutput(line, 's', real.sentinel, ['-p', '26379']);
   }, 120_000);
 });

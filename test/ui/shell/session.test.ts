@@ -9,10 +9,10 @@ import { createPaint } from '../../../src/util/text/paint.ts';
 
 const PATH = 'examples/redis-ha';
 const MASTER = 'odoo19_redis_master';
-const ASK =
+const QUERY_MASTER =
   'docker exec odoo19_redis_sentinel_1 redis-cli -p 26379 SENTINEL get-master-addr-by-name mymaster';
 
-function open(drill?: Drill): Session {
+function newSession(drill?: Drill): Session {
   return new Session({
     open: () => openHost(prepare(PATH), 1),
     seed: 1,
@@ -23,29 +23,29 @@ function open(drill?: Drill): Session {
   });
 }
 
-test('1 master, 2 replicas, 3 Sentinels: time passes with commands, and what happens is told', async () => {
-  const session = open();
+test('1 master, 2 replicas, 3 Sentinels: commands advance time and cluster events are reported', async () => {
+  const session = newSession();
   expect(session.prompt).toBe('0.000 s $ ');
-  const before = await session.enter(ASK);
+  const before = await session.enter(QUERY_MASTER);
   await session.enter(`docker kill ${MASTER}`);
-  const told = await session.enter('when +switch-master');
-  expect(told).toMatch(/name redis-replica-\d as the master from now on\s+\(\+switch-master\)/);
+  const output = await session.enter('when +switch-master');
+  expect(output).toMatch(/name redis-replica-\d as the master from now on\s+\(\+switch-master\)/);
   expect(session.nowUs).toBeGreaterThan(5_000_000);
   expect(session.nowUs).toBeLessThan(10_000_000);
   await session.enter('wait 5s');
-  expect(await session.enter(ASK)).not.toBe(before);
+  expect(await session.enter(QUERY_MASTER)).not.toBe(before);
   expect(await session.enter('why')).toMatch(/^✓ mymaster: failover from redis-master to redis-replica-\d/);
 });
 
-test('whoever goes back finds the cluster as it was, and another future', async () => {
-  const session = open();
-  const before = await session.enter(ASK);
+test('back restores the earlier cluster state and discards later commands', async () => {
+  const session = newSession();
+  const before = await session.enter(QUERY_MASTER);
   await session.enter('wait 10s');
   await session.enter(`docker kill ${MASTER}`);
   await session.enter('wait 20s');
   expect(await session.enter('back 25s')).toMatch(/^back at 5\.3\d\d s\n$/);
-  expect(session.lines.map(({ text }) => text)).toEqual([ASK]);
-  expect(await session.enter(ASK)).toBe(before);
+  expect(session.lines.map(({ text }) => text)).toEqual([QUERY_MASTER]);
+  expect(await session.enter(QUERY_MASTER)).toBe(before);
   expect(await session.enter('wait 30s')).toBe('');
 });
 
@@ -55,15 +55,15 @@ test.each([
   ['docker compose stop redis-mastr', 'did you mean redis-master?'],
   ['redis-cli -h redis-master ping', `only containers know the name redis-master: docker exec ${MASTER}`],
 ])('%s: the error is followed by a hint', async (line, hint) => {
-  expect(await open().enter(line)).toContain(`\nhint: ${hint}`);
+  expect(await newSession().enter(line)).toContain(`\nhint: ${hint}`);
 });
 
-test('a name that is gone since its container stopped gets no hint about the host', async () => {
-  const session = open();
+test('the hostname of a stopped container gets no hint', async () => {
+  const session = newSession();
   await session.enter(`docker kill ${MASTER}`);
-  const told = await session.enter('docker exec odoo19_redis_replica_1 redis-cli -h redis-master ping');
-  expect(told).toContain('Name or service not known');
-  expect(told).not.toContain('hint');
+  const output = await session.enter('docker exec odoo19_redis_replica_1 redis-cli -h redis-master ping');
+  expect(output).toContain('Name or service not known');
+  expect(output).not.toContain('hint');
   expect(await session.enter('redis-cli -h redis-master ping')).not.toContain('hint');
 });
 
@@ -76,11 +76,11 @@ test.each([
   ['save', 'a file is expected'],
   ['help', 'when +switch-master'],
 ])('%s: %s', async (line, text) => {
-  expect(await open().enter(line)).toContain(text);
+  expect(await newSession().enter(line)).toContain(text);
 });
 
-test('Tab offers commands first, then containers, subcommands and events', () => {
-  const session = open();
+test('Tab completes commands, subcommands, containers and events', () => {
+  const session = newSession();
   expect(completionsOf('wh', session)).toEqual([['when ', 'why '], 'wh']);
   expect(completionsOf('docker st', session)[0]).toEqual(['start ', 'stop ']);
   expect(completionsOf('docker stop odoo19_redis_m', session)[0]).toEqual([`${MASTER} `]);
@@ -88,10 +88,10 @@ test('Tab offers commands first, then containers, subcommands and events', () =>
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  'drill %i: something is wrong, restarting everything mends it',
+  'drill %i: injects a fault that restarting all containers fixes',
   async (seed) => {
     const drill = new Drill(seed);
-    const session = open(drill);
+    const session = newSession(drill);
     await session.enter('wait 5s');
     expect(drill.isOver(session)).toBe(false);
     await session.enter('docker compose restart');

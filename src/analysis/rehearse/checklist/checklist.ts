@@ -1,4 +1,4 @@
-/** The checklist of a document, and the claims with a number in its text, answered with evidence. */
+/** Checks a runbook's checklist items and the claims in its prose against simulation results. */
 import type { Runbook } from '../reading/step.ts';
 import type { Evidence } from './evidence.ts';
 import { type Answer, topicOf } from './topics.ts';
@@ -8,8 +8,11 @@ export interface Answered extends Answer {
   readonly text: string;
 }
 
-/** What a claim in prose has to have: else it is only mentioned. */
-const CLAIMS = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
+/**
+ * A sentence counts as a claim only if it has a number or one of these phrases; otherwise it merely mentions
+ * a topic.
+ */
+const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
 
 export function answerChecklist({ checklist }: Runbook, evidence: Evidence): Answered[] {
   return checklist.map(({ text, line }) => {
@@ -21,13 +24,13 @@ export function answerChecklist({ checklist }: Runbook, evidence: Evidence): Ans
   });
 }
 
-/** Claims of the text that are not so; each subject once. */
+/** Returns the false claims in the runbook's prose. Only the first claim on each topic is checked. */
 export function falseClaims({ prose }: Runbook, evidence: Evidence): Answered[] {
-  const topics = new Set<unknown>();
+  const checkedTopics = new Set<unknown>();
   return prose.flatMap(({ text, line }) => {
-    const topic = CLAIMS.test(text) && !/\?\W*$|https?:|^#|^\|/.test(text) ? topicOf(text) : undefined;
-    if (topic?.isClaim === undefined || topics.has(topic)) return [];
-    topics.add(topic);
+    const topic = CLAIM_MARKER.test(text) && !/\?\W*$|https?:|^#|^\|/.test(text) ? topicOf(text) : undefined;
+    if (topic?.isClaim === undefined || checkedTopics.has(topic)) return [];
+    checkedTopics.add(topic);
     const answer = topic.answer(evidence, text);
     return answer.isSo === false ? [{ line, text: text.replace(/^[-*]\s+/, ''), ...answer }] : [];
   });

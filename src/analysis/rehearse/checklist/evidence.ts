@@ -1,4 +1,7 @@
-/** What a cluster can prove of its checklist: how it is built, how it stands, and how it bears a crash and a cut. */
+/**
+ * The data that answers a checklist: configuration, initial state, and simulations of a master crash and
+ * partition.
+ */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
@@ -11,9 +14,9 @@ import { simulate } from '../../../simulation/run/simulate.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
 import { lazy } from '../../../util/memoize.ts';
 
-const CUT_MS = 30_000;
+const PARTITION_MS = 30_000;
 
-/** One run of an application that writes ten times a second. */
+/** Result of one simulation with a client that writes ten times a second. */
 export interface Trial {
   readonly document: RunDocument;
   readonly tests: readonly MasterVerdict[];
@@ -21,16 +24,16 @@ export interface Trial {
 
 export interface Evidence {
   readonly deployment: Deployment;
-  /** The cluster when it had settled. */
+  /** The cluster's state after start-up. */
   readonly start: Look;
-  /** Containers that are unhealthy then. */
-  readonly sick: readonly string[];
-  /** Ports that the host publishes for Redis. */
+  /** Names of the containers that are unhealthy after start-up. */
+  readonly unhealthy: readonly string[];
+  /** Host ports published by the Redis and Sentinel containers. */
   readonly published: readonly string[];
   readonly text: string;
-  /** The master crashes. */
+  /** Simulates a crash of the master. The result is cached. */
   crash(): Trial;
-  /** The master is cut off from everyone for half a minute. */
+  /** Simulates a 30 s partition that isolates the master. The result is cached. */
   cut(): Trial;
 }
 
@@ -38,13 +41,13 @@ export function evidenceOf(
   deployment: Deployment,
   path: string,
   seed: number,
-  known: Pick<Evidence, 'start' | 'sick' | 'published' | 'text'>,
+  initialFacts: Pick<Evidence, 'start' | 'unhealthy' | 'published' | 'text'>,
 ): Evidence {
   const scenario = failoverTest(deployment);
   const master =
     deployment.redis.find(({ config }) => config.replicaof === null)?.name ?? deployment.redis[0]!.name;
-  const timeline = during(isolate([master]), 0, CUT_MS * 1000);
-  // Who is cut off with the master goes on writing to it.
+  const timeline = during(isolate([master]), 0, PARTITION_MS * 1000);
+  // The clients run on the master's host, so they keep writing to the master during the partition.
   const clients = scenario.clients.map((client) => ({
     ...client,
     at: master,
@@ -53,7 +56,7 @@ export function evidenceOf(
   }));
   return {
     deployment,
-    ...known,
+    ...initialFacts,
     crash: lazy(() => simulate({ scenario, isDeployment: true, path }, seed)),
     cut: lazy(() =>
       simulate({ scenario: { ...scenario, clients, timeline }, isDeployment: false, path }, seed),

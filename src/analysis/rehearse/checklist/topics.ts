@@ -1,25 +1,31 @@
-/** What items of a checklist and claims with a number are about, and how a run answers them. */
+/**
+ * The topics recognised in checklist items and prose claims, each with a pattern and a function that checks
+ * it.
+ */
 import { downtimeMs } from '../../../domain/metrics/outage.ts';
 import { count, list, span } from '../../../util/text/numbers.ts';
 import { type Evidence, lostIn } from './evidence.ts';
 
 export interface Answer {
-  /** Null: no run can tell. */
+  /**
+   * Whether the statement is true. Null if a simulation cannot decide. The name is a key of the JSON output.
+   */
   readonly isSo: boolean | null;
+  /** The evidence for the answer, as text. The name is a key of the JSON output. */
   readonly what: string;
 }
 
 interface Topic {
   readonly speaks: RegExp;
-  /** Whoever writes it in a text promises it. */
+  /** Set if the topic is also checked in prose, not only in checklist items. */
   readonly isClaim?: true;
   answer(evidence: Evidence, text: string): Answer;
 }
 
-const yesOrNo = (isSo: boolean, what: string): Answer => ({ isSo, what });
+const definiteAnswer = (isSo: boolean, what: string): Answer => ({ isSo, what });
 
-/** `<10s`, `within 10 seconds`, `under 1 min` → ms. */
-function limitMs(text: string): number | null {
+/** Parses a time limit such as `<10s`, `within 10 seconds` or `under 1 min`. Null if the text has none. */
+function parseLimitMs(text: string): number | null {
   const [, amount, unit = 's'] =
     /(?:<|≤|under|within|below|less than|in|unter|en menos de)\s*~?(\d+(?:\.\d+)?)\s*(ms|s|sec|seconds?|min|minutes?|Sekunden|segundos)\b/i.exec(
       text,
@@ -39,14 +45,14 @@ const TOPICS: readonly Topic[] = [
         lost === 0
           ? ''
           : `; ${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost when the master is cut off for 30 s`;
-      return yesOrNo(false, `Redis answers a write before any replica has it${cost}`);
+      return definiteAnswer(false, `Redis answers a write before any replica has it${cost}`);
     },
   },
   {
     speaks: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
     isClaim: true,
     answer: (evidence) =>
-      yesOrNo(
+      definiteAnswer(
         false,
         `nobody can write for ${span(downtimeMs(evidence.crash().document.clients))} when the master crashes`,
       ),
@@ -57,7 +63,7 @@ const TOPICS: readonly Topic[] = [
     answer(evidence) {
       const lost =
         lostIn(evidence.crash()) + evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
-      return yesOrNo(
+      return definiteAnswer(
         lost === 0,
         lost === 0
           ? 'no acknowledged write is lost when the master crashes'
@@ -70,11 +76,12 @@ const TOPICS: readonly Topic[] = [
     isClaim: true,
     answer(evidence, text) {
       const { tests } = evidence.crash();
-      const stuck = tests.find(({ heir }) => heir === null);
-      if (stuck !== undefined) return yesOrNo(false, `nobody takes over when ${stuck.master} crashes`);
+      const failedTest = tests.find(({ heir }) => heir === null);
+      if (failedTest !== undefined)
+        return definiteAnswer(false, `nobody takes over when ${failedTest.master} crashes`);
       const tookMs = Math.max(...tests.map((test) => test.tookMs ?? 0));
-      const limit = limitMs(text);
-      return yesOrNo(
+      const limit = parseLimitMs(text);
+      return definiteAnswer(
         limit === null || tookMs <= limit,
         `${list(tests.map(({ heir }) => heir!))} ${tests.length === 1 ? 'takes' : 'take'} over after ${span(tookMs)}`,
       );
@@ -83,12 +90,12 @@ const TOPICS: readonly Topic[] = [
   {
     speaks:
       /\bcontainers?\b.*\b(?:healthy|run|running|up|started)\b|\ball (?:nodes|services)\b.*\b(?:up|running|healthy)\b|Container laufen/i,
-    answer({ start, sick }) {
+    answer({ start, unhealthy }) {
       const nodes = [...start.nodes.values()];
       const up = nodes.filter(({ isUp }) => isUp).length;
-      if (sick.length > 0)
-        return yesOrNo(false, `${list(sick)} ${sick.length === 1 ? 'is' : 'are'} unhealthy`);
-      return yesOrNo(up === nodes.length, `${up} of ${nodes.length} run`);
+      if (unhealthy.length > 0)
+        return definiteAnswer(false, `${list(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy`);
+      return definiteAnswer(up === nodes.length, `${up} of ${nodes.length} run`);
     },
   },
   {
@@ -97,7 +104,7 @@ const TOPICS: readonly Topic[] = [
     answer({ start }) {
       const replicas = [...start.nodes.values()].filter(({ role }) => role === 'replica');
       const linked = replicas.filter(({ link }) => link === 'up').length;
-      return yesOrNo(
+      return definiteAnswer(
         linked === replicas.length,
         `${linked} of ${count(replicas.length, 'replica')} ${linked === 1 ? 'is' : 'are'} in sync`,
       );
@@ -109,7 +116,7 @@ const TOPICS: readonly Topic[] = [
     answer({ deployment, start }) {
       const up = deployment.sentinels.filter(({ name }) => start.nodes.get(name)?.isUp === true).length;
       const masters = [...start.masters.values()];
-      return yesOrNo(
+      return definiteAnswer(
         masters.length > 0 && up === deployment.sentinels.length,
         `${up} of ${deployment.sentinels.length} Sentinels run, and name ${list(masters)}`,
       );
@@ -118,7 +125,7 @@ const TOPICS: readonly Topic[] = [
   {
     speaks: /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
     answer: ({ published }) =>
-      yesOrNo(
+      definiteAnswer(
         published.length === 0,
         published.length === 0
           ? 'no port of Redis is published'
@@ -128,15 +135,15 @@ const TOPICS: readonly Topic[] = [
   {
     speaks: /\bpasswords?\b|\bauthenticat|\bPasswort|contraseña/i,
     answer({ deployment, text }) {
-      const open = deployment.redis.find(
+      const unprotected = deployment.redis.find(
         ({ config }) => config.requirepass === '' && config.users.length === 0,
       );
-      if (open !== undefined) return yesOrNo(false, `${open.name} asks for no password`);
-      const told = deployment.redis.some(
+      if (unprotected !== undefined) return definiteAnswer(false, `${unprotected.name} asks for no password`);
+      const isPasswordInText = deployment.redis.some(
         ({ config }) => config.requirepass !== '' && text.includes(config.requirepass),
       );
-      return told
-        ? yesOrNo(false, 'the password stands in this document')
+      return isPasswordInText
+        ? definiteAnswer(false, 'the password stands in this document')
         : { isSo: null, what: 'a password is set; who else knows it cannot be seen' };
     },
   },
@@ -147,10 +154,10 @@ const TOPICS: readonly Topic[] = [
       const rdb = masters.every(({ config }) => config.save.length > 0);
       const aof = masters.every(({ config }) => config.appendonly);
       const isSo = (rdb || !/\bRDB\b/.test(text)) && (aof || !/\bAOF\b/.test(text)) && (rdb || aof);
-      const kept = [...(rdb ? ['RDB'] : []), ...(aof ? ['AOF'] : [])];
-      return yesOrNo(
+      const persistenceModes = [...(rdb ? ['RDB'] : []), ...(aof ? ['AOF'] : [])];
+      return definiteAnswer(
         isSo,
-        `${list(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${kept.length === 0 ? 'neither RDB nor AOF' : list(kept)}`,
+        `${list(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${persistenceModes.length === 0 ? 'neither RDB nor AOF' : list(persistenceModes)}`,
       );
     },
   },
@@ -158,10 +165,10 @@ const TOPICS: readonly Topic[] = [
     speaks: /\bquorum\b/i,
     answer({ deployment }, text) {
       const quorum = deployment.sentinels[0]?.config.masters[0]?.quorum ?? 0;
-      const said = /quorum\D{0,12}(\d+)/i.exec(text)?.[1];
-      const enough = quorum <= deployment.sentinels.length;
-      return yesOrNo(
-        enough && (said === undefined || Number(said) === quorum),
+      const statedQuorum = /quorum\D{0,12}(\d+)/i.exec(text)?.[1];
+      const isAttainable = quorum <= deployment.sentinels.length;
+      return definiteAnswer(
+        isAttainable && (statedQuorum === undefined || Number(statedQuorum) === quorum),
         `quorum ${quorum} of ${deployment.sentinels.length}`,
       );
     },

@@ -1,33 +1,33 @@
-/** What the answers to a step say of the cluster: who is master, which role a node has, and single fields. */
+/** Extracts cluster state from a step's output: master addresses, node roles and individual fields. */
 import type { Act } from '../../../experiment/host/dockerHost.ts';
 import type { Outcome } from '../rehearsal.ts';
 
-/** An address that Sentinel gave as that of a master. */
+/** A master address returned by `SENTINEL get-master-addr-by-name`. */
 export interface NamedMaster {
-  /** The name that was asked for. */
+  /** The master name that was queried. */
   readonly master: string;
-  /** Null: no node has this address. */
+  /** The node at this address. Null if there is none. */
   readonly node: string | null;
   readonly address: string;
   readonly port: string;
-  /** Who was master before something was taken away. */
-  readonly act: Act;
+  /** The command that returned the address. */
+  readonly record: Act;
 }
 
 export type NodeAt = (host: string, port: number) => string | null;
 
 const ADDRESS = /^(?:\d+\) )?"?([\w.:-]+)"?\s+(?:\d+\) )?"?(\d+)"?\s*$/;
 
-export function mastersNamed(outcomes: readonly Outcome[], nodeAt: NodeAt): readonly NamedMaster[] {
-  return outcomes
-    .flatMap(({ acts }) => acts)
-    .flatMap((act) => {
-      const at = act.args.findIndex((word) => /^get-(?:master|primary)-addr-by-name$/i.test(word));
+export function mastersNamed(lineResults: readonly Outcome[], nodeAt: NodeAt): readonly NamedMaster[] {
+  return lineResults
+    .flatMap(({ records }) => records)
+    .flatMap((record) => {
+      const index = record.args.findIndex((arg) => /^get-(?:master|primary)-addr-by-name$/i.test(arg));
       const [, address, port] =
-        at < 0 ? [] : (ADDRESS.exec(act.answer.stdout.replace(/\r/g, '').trim()) ?? []);
+        index < 0 ? [] : (ADDRESS.exec(record.answer.stdout.replace(/\r/g, '').trim()) ?? []);
       if (address === undefined || port === undefined) return [];
-      const master = act.args[at + 1] ?? '';
-      return [{ master, node: nodeAt(address, Number(port)), address, port, act }];
+      const master = record.args[index + 1] ?? '';
+      return [{ master, node: nodeAt(address, Number(port)), address, port, record }];
     });
 }
 
@@ -39,22 +39,28 @@ export function rolesIn(text: string): ('master' | 'replica')[] {
   );
 }
 
-/** Roles that the outputs show, one after the other; else those that a script keeps to itself. */
-export function rolesShown(outcomes: readonly Outcome[]): readonly ('master' | 'replica')[] {
-  const shown = outcomes.flatMap(({ stdout }) => rolesIn(stdout));
-  if (shown.length > 0) return shown;
-  const asked = outcomes
-    .flatMap(({ acts }) => acts)
+/**
+ * Returns the roles in the printed output, in order. If none is printed, returns the roles in `ROLE` and
+ * `INFO` replies that a script captured.
+ */
+export function rolesShown(lineResults: readonly Outcome[]): readonly ('master' | 'replica')[] {
+  const printedRoles = lineResults.flatMap(({ stdout }) => rolesIn(stdout));
+  if (printedRoles.length > 0) return printedRoles;
+  const queries = lineResults
+    .flatMap(({ records }) => records)
     .filter(({ args }) => /\b(?:role|info)\b/i.test(args.join(' ')));
-  return asked.flatMap(({ answer }) => rolesIn(answer.stdout.replace(/\r/g, '')).slice(0, 1));
+  return queries.flatMap(({ answer }) => rolesIn(answer.stdout.replace(/\r/g, '')).slice(0, 1));
 }
 
-/** `connected_slaves:2`, or the two lines of a reply that belong together; undefined: it is not shown. */
-export function fieldShown(name: string, outcomes: readonly Outcome[]): string | undefined {
-  const text = outcomes.map(({ stdout }) => stdout).join('\n');
-  const plain = name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+/**
+ * Finds a field's value in the output, as `connected_slaves:2` or as a name line followed by a value line.
+ * Undefined if the field is absent.
+ */
+export function fieldShown(name: string, lineResults: readonly Outcome[]): string | undefined {
+  const text = lineResults.map(({ stdout }) => stdout).join('\n');
+  const escapedName = name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const match =
-    new RegExp(`(?:^|[\\s,"])${plain}\\s*[:=]\\s*"?([^\\s,"]+)`, 'm').exec(text) ??
-    new RegExp(`^(?:\\s*\\d+\\) )?"?${plain}"?\\n(?:\\s*\\d+\\) )?"?([^"\\n]+)"?$`, 'm').exec(text);
+    new RegExp(`(?:^|[\\s,"])${escapedName}\\s*[:=]\\s*"?([^\\s,"]+)`, 'm').exec(text) ??
+    new RegExp(`^(?:\\s*\\d+\\) )?"?${escapedName}"?\\n(?:\\s*\\d+\\) )?"?([^"\\n]+)"?$`, 'm').exec(text);
   return match?.[1];
 }

@@ -1,4 +1,7 @@
-/** Who is meant by the names and addresses of a document. */
+/**
+ * Builds the context for checking a runbook's claims: node names and addresses, and the latest disruptive
+ * command.
+ */
 
 import type { Act, DockerHost } from '../../../experiment/host/dockerHost.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
@@ -6,54 +9,64 @@ import { processOf } from '../../../simulation/run/roles.ts';
 import type { StepRun } from '../rehearsal.ts';
 import type { Cast } from './claims.ts';
 
-const DISRUPTS =
+const DISRUPTIVE_COMMAND =
   /\b(?:stop|kill|down|restart|pause|rm|disconnect|shutdown|failover|debug|scale|delete|pkill|killall|replicaof|slaveof|isolate)\b/i;
 
-/** Remembers who was master before something was last taken away, or meant to be. */
+/**
+ * Tracks the masters before the latest disruptive command (stop, kill, failover, ...) and the nodes that the
+ * command targeted, whether or not it succeeded.
+ */
 export class Disruptions {
-  #last: Pick<Cast, 'mastersBefore' | 'takenAway'> = { mastersBefore: new Map(), takenAway: [] };
+  #last: Pick<Cast, 'mastersBefore' | 'disruptedNodes'> = { mastersBefore: new Map(), disruptedNodes: [] };
 
-  after({ outcomes }: StepRun, { site }: DockerHost): Pick<Cast, 'mastersBefore' | 'takenAway'> {
-    const first = outcomes.flatMap(({ acts }) => acts).find(isDisruption);
+  after({ lineResults }: StepRun, { site }: DockerHost): Pick<Cast, 'mastersBefore' | 'disruptedNodes'> {
+    const first = lineResults.flatMap(({ records }) => records).find(isDisruption);
     if (first === undefined) return this.#last;
-    const boxes = site.boxes.filter(
+    const containers = site.containers.filter(
       ({ name, service }) => first.args.includes(name) || first.args.includes(service.name),
     );
-    this.#last = { mastersBefore: first.masters, takenAway: boxes.flatMap(({ nodes }) => nodes) };
+    this.#last = { mastersBefore: first.masters, disruptedNodes: containers.flatMap(({ nodes }) => nodes) };
     return this.#last;
   }
 }
 
 export function isDisruption({ args, command }: Act): boolean {
-  return DISRUPTS.test(`${command} ${args.filter((word) => !word.startsWith('-')).join(' ')}`);
+  return DISRUPTIVE_COMMAND.test(`${command} ${args.filter((arg) => !arg.startsWith('-')).join(' ')}`);
 }
 
-export function castOf({ site, data }: DockerHost, last: Pick<Cast, 'mastersBefore' | 'takenAway'>): Cast {
+export function castOf(
+  { site, data }: DockerHost,
+  lastDisruption: Pick<Cast, 'mastersBefore' | 'disruptedNodes'>,
+): Cast {
   const { cluster } = site.play;
   const { redis, sentinels } = site.deployment;
   const { machines } = cluster.world.state;
-  const places = redis.map(({ name, config }) => ({
+  const endpoints = redis.map(({ name, config }) => ({
     node: name,
     address: machines[processOf(cluster, name).machine]!.address,
     port: config.port,
   }));
-  const named = new Map<string, string[]>();
-  const name = (text: string, node: string) => named.set(text, [...(named.get(text) ?? []), node]);
+  const nodesByName = new Map<string, string[]>();
+  const name = (text: string, node: string) =>
+    nodesByName.set(text, [...(nodesByName.get(text) ?? []), node]);
   for (const { name: node } of redis) {
-    const box = site.boxOf(node);
-    for (const text of new Set([node, ...(box === undefined ? [] : [box.name, box.service.name])]))
+    const container = site.containerOf(node);
+    for (const text of new Set([
+      node,
+      ...(container === undefined ? [] : [container.name, container.service.name]),
+    ]))
       name(text, node);
   }
-  const beside = sentinels[0]?.name ?? redis[0]!.name;
-  const kept = site.boxes
+  const resolverNode = sentinels[0]?.name ?? redis[0]!.name;
+  const nodesWithVolume = site.containers
     .flatMap(({ nodes }) => nodes)
     .filter((node) => data.folderOf(node)?.startsWith('/var/lib/docker/volumes/'));
   return {
-    nodeAt: (host, port) => nodeAt(cluster, { host, port }, beside) ?? null,
-    named,
-    places,
-    ...last,
+    nodeAt: (host, port) => nodeAt(cluster, { host, port }, resolverNode) ?? null,
+    named: nodesByName,
+    places: endpoints,
+    ...lastDisruption,
     isWatched: sentinels.length > 0,
-    keptVolumes: kept.map((node) => data.folderOf(node)!.split('/')[5]!),
+    keptVolumes: nodesWithVolume.map((node) => data.folderOf(node)!.split('/')[5]!),
   };
 }

@@ -1,4 +1,4 @@
-/** What a sentence of the document promises of a step, held against what the step did. */
+/** Checks what a sentence of a runbook claims about a step against what the step did. */
 
 import { list } from '../../../util/text/numbers.ts';
 import { isCommand } from '../reading/words.ts';
@@ -15,263 +15,286 @@ import {
   withoutOthers,
 } from './lexicon.ts';
 
-/** Names that a document may use for a node. */
+/** Facts about the cluster that are needed to check a runbook's claims. */
 export interface Cast {
   readonly nodeAt: NodeAt;
-  /** Service, container or node → nodes. */
+  /** Maps a service, container or node name to its Redis nodes. */
   readonly named: ReadonlyMap<string, readonly string[]>;
-  /** Every data node with its address and port. */
+  /** Address and port of every Redis server. */
   readonly places: readonly { readonly node: string; readonly address: string; readonly port: number }[];
-  /** Who was master before somebody last took something away. */
+  /** Master name → master node, before the latest disruptive command. */
   readonly mastersBefore: ReadonlyMap<string, string>;
-  /** The nodes that it was. */
-  readonly takenAway: readonly string[];
-  /** Without Sentinels nobody ever takes over. */
+  /** The nodes that the latest disruptive command targeted. */
+  readonly disruptedNodes: readonly string[];
+  /** Whether the deployment has Sentinels; without them no failover happens. */
   readonly isWatched: boolean;
-  /** Named volumes with data, which outlive their containers. */
+  /** Named volumes that hold Redis data and so outlive their containers. */
   readonly keptVolumes: readonly string[];
 }
 
-/** `null`: the sentence says nothing that this step could show. */
+/**
+ * Result of checking a sentence. Null if the sentence makes no claim that this step could confirm or refute.
+ */
 export type Verdict = { readonly holds: true } | { readonly holds: false; readonly what: string } | null;
 
 const HOLDS: Verdict = { holds: true };
-const broken = (what: string): Verdict => ({ holds: false, what });
+const violated = (what: string): Verdict => ({ holds: false, what });
 
-interface Scene {
+interface ClaimInput {
   readonly text: string;
-  readonly outcomes: readonly Outcome[];
+  readonly lineResults: readonly Outcome[];
   readonly run: StepRun;
-  readonly cast: Cast;
+  readonly context: Cast;
 }
 
-/** Parts of a sentence of which one denies something: `the new address, and not .10`. */
-function clauses(text: string): { readonly text: string; readonly isDenied: boolean }[] {
+/** Splits a sentence into clauses and flags the negated ones, as in `the new address, and not .10`. */
+function splitClauses(text: string): { readonly text: string; readonly isNegated: boolean }[] {
   return text.split(/,\s+(?=(?:and |but )?(?:not|no longer|nicht|aber)\b)|\s+(?=\(?not\s)/i).map((part) => ({
     text: part,
-    isDenied:
+    isNegated:
       /^\W*(?:and |but |und |aber )?(?:not|no longer|nicht)\b/i.test(part) ||
       /\bnot\s+\S+\s+any\s?more\b/i.test(part),
   }));
 }
 
-/** Without one of these, a name or a port stands for what is done, not for who is master. */
-const OF_MASTER = new RegExp(
+/**
+ * A node name or port identifies the master only in a clause with one of these words; otherwise it is the
+ * target of an action.
+ */
+const MASTER_KEYWORD = new RegExp(
   `\\b(?:answers?|address|names?|named|${MASTER}|ip|take[ns]? over|took over|promot\\w+|says?|prints?|moved on|any ?more|Adresse|Antwort|übern\\w+)\\b`,
   'i',
 );
 
-/** The nodes that a text means by an address, the end of one, a port or a name. */
-function nodesMeant(text: string, { places, named }: Cast): Set<string> {
-  const meant = new Set<string>();
-  const isOfMaster = OF_MASTER.test(text);
+/** Returns the nodes that a text refers to by address, last octet, port or name. */
+function referencedNodes(text: string, { places, named }: Cast): Set<string> {
+  const referenced = new Set<string>();
+  const isAboutMaster = MASTER_KEYWORD.test(text);
   for (const { node, address, port } of places) {
-    const end = address.slice(address.lastIndexOf('.')).replace('.', '\\.');
-    const ofAddress = new RegExp(
-      `(?<![\\d.])${address.replaceAll('.', '\\.')}(?![\\d])|(?<![\\w.])${end}(?![\\w.]|\\.\\d)`,
+    const lastOctet = address.slice(address.lastIndexOf('.')).replace('.', '\\.');
+    const addressPattern = new RegExp(
+      `(?<![\\d.])${address.replaceAll('.', '\\.')}(?![\\d])|(?<![\\w.])${lastOctet}(?![\\w.]|\\.\\d)`,
     );
-    const isAlone = isOfMaster && places.filter((place) => place.port === port).length === 1;
-    if (ofAddress.test(text) || (isAlone && new RegExp(`(?<![\\d:.])${port}(?!\\d)`).test(text)))
-      meant.add(node);
+    const isPortUnique = isAboutMaster && places.filter((endpoint) => endpoint.port === port).length === 1;
+    if (addressPattern.test(text) || (isPortUnique && new RegExp(`(?<![\\d:.])${port}(?!\\d)`).test(text)))
+      referenced.add(node);
   }
-  for (const [name, nodes] of isOfMaster ? named : []) {
+  for (const [name, nodes] of isAboutMaster ? named : []) {
     if (new RegExp(`(?<![\\w-])${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?![\\w-])`).test(text))
-      for (const node of nodes) meant.add(node);
+      for (const node of nodes) referenced.add(node);
   }
-  return meant;
+  return referenced;
 }
 
-/** `the answer is 10.0.0.12 or 10.0.0.13`, `redis-2 has taken over`, `not .10` */
-function whoIsMaster({ text, outcomes, cast }: Scene): Verdict {
-  const named = mastersNamed(outcomes, cast.nodeAt);
-  const last = named.at(-1);
+/**
+ * Checks claims about which node is master: `the answer is 10.0.0.12 or 10.0.0.13`, `redis-2 has taken over`,
+ * `not .10`.
+ */
+function checkMasterIdentity({ text, lineResults, context }: ClaimInput): Verdict {
+  const reported = mastersNamed(lineResults, context.nodeAt);
+  const last = reported.at(-1);
   if (last === undefined) return null;
-  // Of several that are asked at the end all must say so.
-  const asked = outcomes.findLast(({ acts }) => acts.includes(last.act))!;
-  const answers = named.filter(({ act }) => asked.acts.includes(act));
+  // If the last querying line asks several Sentinels, every reply must match the claim.
+  const lastQueryLine = lineResults.findLast(({ records }) => records.includes(last.record))!;
+  const answers = reported.filter(({ record }) => lastQueryLine.records.includes(record));
   let verdict: Verdict = null;
-  for (const clause of clauses(text)) {
-    const meant = nodesMeant(clause.text, cast);
-    if (meant.size === 0 || new Set(answers.map(({ master }) => master)).size > 1) continue;
-    const wrong = answers.find(({ node }) => node !== null && meant.has(node) === clause.isDenied);
-    if (wrong !== undefined)
-      return broken(
-        `the Sentinels ${wordStill(wrong, cast)} name ${wrong.node} (${wrong.address}:${wrong.port})`,
+  for (const clause of splitClauses(text)) {
+    const referenced = referencedNodes(clause.text, context);
+    if (referenced.size === 0 || new Set(answers.map(({ master }) => master)).size > 1) continue;
+    const mismatch = answers.find(({ node }) => node !== null && referenced.has(node) === clause.isNegated);
+    if (mismatch !== undefined)
+      return violated(
+        `the Sentinels ${stillOrNow(mismatch, context)} name ${mismatch.node} (${mismatch.address}:${mismatch.port})`,
       );
     verdict = HOLDS;
   }
   return verdict;
 }
 
-function wordStill(
+function stillOrNow(
   { master, node }: { master: string; node: string | null },
   { mastersBefore }: Cast,
 ): string {
   return mastersBefore.get(master) === node ? 'still' : 'now';
 }
 
-/** `from another container` promises nothing. */
-const OF_CHANGE = new RegExp(
+/**
+ * `another ...` claims a failover only together with one of these words; `from another container` does not.
+ */
+const CHANGE_KEYWORD = new RegExp(
   `\\b(?:is|as|now|becomes?|wird|ist|${MASTER}|answers?|address|names?|take[ns]?|took|promot\\w+)\\b`,
   'i',
 );
 
-/** `if another node is master, ...` */
-const IS_CONDITION = /\b(?:if|in case|unless|falls|wenn|si)\b[^,]*$/i;
+/** Matches a conditional clause such as `if another node is master, ...`, which is no claim. */
+const CONDITIONAL_CLAUSE = /\b(?:if|in case|unless|falls|wenn|si)\b[^,]*$/i;
 
-/** `another node has taken over` */
-function somebodyElse({ text, outcomes, run, cast }: Scene): Verdict {
-  const said = CHANGED.exec(text)?.[0];
-  if (said === undefined || (/^another/i.test(said) && !OF_CHANGE.test(text))) return null;
-  if (IS_CONDITION.test(text.slice(0, CHANGED.exec(text)!.index))) return null;
-  const isDenied =
+/** Checks claims that a failover happened, such as `another node has taken over`. */
+function checkFailover({ text, lineResults, run, context }: ClaimInput): Verdict {
+  const phrase = CHANGED.exec(text)?.[0];
+  if (phrase === undefined || (/^another/i.test(phrase) && !CHANGE_KEYWORD.test(text))) return null;
+  if (CONDITIONAL_CLAUSE.test(text.slice(0, CHANGED.exec(text)!.index))) return null;
+  const isNegated =
     NOT.test(text.slice(0, CHANGED.exec(text)!.index + 1)) && !/\bnot (?:that|the)\b/i.test(text);
-  if (!cast.isWatched)
-    return isDenied || cast.takenAway.length === 0 ? null : broken('nobody takes over: there is no Sentinel');
-  const named = mastersNamed(outcomes, cast.nodeAt);
-  const last = named.at(-1);
-  const [only] = run.after.masters.keys();
-  const master = last?.master ?? only;
+  if (!context.isWatched)
+    return isNegated || context.disruptedNodes.length === 0
+      ? null
+      : violated('nobody takes over: there is no Sentinel');
+  const reported = mastersNamed(lineResults, context.nodeAt);
+  const last = reported.at(-1);
+  const [firstMasterName] = run.after.masters.keys();
+  const master = last?.master ?? firstMasterName;
   const node = last === undefined ? run.after.masters.get(master ?? '') : last.node;
-  const before = cast.mastersBefore.get(master ?? '');
+  const before = context.mastersBefore.get(master ?? '');
   if (node == null || before === undefined) return null;
-  if (last === undefined && !outcomes.some(({ acts }) => acts.length > 0)) return null;
-  if ((node !== before) !== isDenied) return HOLDS;
-  if (isDenied) return broken(`${node} has taken over`);
-  const [first] = cast.takenAway;
+  if (last === undefined && !lineResults.some(({ records }) => records.length > 0)) return null;
+  if ((node !== before) !== isNegated) return HOLDS;
+  if (isNegated) return violated(`${node} has taken over`);
+  const [first] = context.disruptedNodes;
   const isReplica =
-    first !== undefined && !cast.takenAway.some((each) => [...cast.mastersBefore.values()].includes(each));
-  const why = isReplica ? `${first} was no master by then, and` : 'nobody has taken over:';
-  return broken(`${why} the Sentinels still name ${before}`);
+    first !== undefined &&
+    !context.disruptedNodes.some((each) => [...context.mastersBefore.values()].includes(each));
+  const reason = isReplica ? `${first} was no master by then, and` : 'nobody has taken over:';
+  return violated(`${reason} the Sentinels still name ${before}`);
 }
 
-/** `it is a replica now`, `queue-b is the master` */
-function itsRole({ text, outcomes }: Scene): Verdict {
-  const roles = rolesShown(outcomes);
+/** Checks claims about a role, such as `it is a replica now` or `queue-b is the master`. */
+function checkRole({ text, lineResults }: ClaimInput): Verdict {
+  const roles = rolesShown(lineResults);
   const plain = withoutOthers(text.replaceAll('`', ''));
   const [isMaster, isReplica] = [IS_MASTER.test(plain), IS_REPLICA.test(plain)];
   if (roles.length === 0 || isMaster === isReplica || NOT.test(plain)) return null;
-  const wanted = isMaster ? 'master' : 'replica';
-  return roles.includes(wanted)
+  const expectedRole = isMaster ? 'master' : 'replica';
+  return roles.includes(expectedRole)
     ? HOLDS
-    : broken(
-        `the answer is ${wanted === 'master' ? 'slave: it is still a replica' : 'master: it is no replica'}`,
+    : violated(
+        `the answer is ${expectedRole === 'master' ? 'slave: it is still a replica' : 'master: it is no replica'}`,
       );
 }
 
-/** `role:slave`, `num-slaves = 2`, `role:master or role:slave` */
-function fields({ text, outcomes }: Scene): Verdict {
+/** Checks claims about fields, such as `role:slave`, `num-slaves = 2` or `role:master or role:slave`. */
+function checkFields({ text, lineResults }: ClaimInput): Verdict {
   let verdict: Verdict = null;
-  const said = [...text.matchAll(/(?<![\w/])([a-z][a-z0-9]*(?:[_-][a-z0-9]+)*)\s?[:=]\s?([\w.]+)/g)].map(
+  const claimed = [...text.matchAll(/(?<![\w/])([a-z][a-z0-9]*(?:[_-][a-z0-9]+)*)\s?[:=]\s?([\w.]+)/g)].map(
     ([, name = '', value = '']) => ({ name, value: value.toLowerCase() }),
   );
-  const isEither = /\W(?:or|oder|o|ou)\W/.test(text);
-  for (const { name, value } of said) {
-    const shown = fieldShown(name, outcomes);
-    if (shown === undefined) continue;
-    const isSaid = (each: { name: string; value: string }) =>
-      each.name === name && each.value === shown.toLowerCase();
-    if (shown.toLowerCase() !== value && !(isEither && said.some(isSaid)))
-      return broken(`the answer is ${name}:${shown}`);
+  const hasAlternatives = /\W(?:or|oder|o|ou)\W/.test(text);
+  for (const { name, value } of claimed) {
+    const actual = fieldShown(name, lineResults);
+    if (actual === undefined) continue;
+    const matchesActual = (each: { name: string; value: string }) =>
+      each.name === name && each.value === actual.toLowerCase();
+    if (actual.toLowerCase() !== value && !(hasAlternatives && claimed.some(matchesActual)))
+      return violated(`the answer is ${name}:${actual}`);
     verdict = HOLDS;
   }
   return verdict;
 }
 
-/** Answers of Redis and Docker that a document may quote. */
-const ANSWER =
+/** Outputs of Redis and Docker that a runbook may quote. */
+const QUOTABLE_OUTPUT =
   /^(?:OK(?: \d+ usable.*)?|PONG|NOQUORUM.*|slave|master|\(nil\)|(?:\(integer\) )?-?\d+|Up.*|running|healthy|exited|".*")$/;
-const SAYS =
+const OUTPUT_KEYWORD =
   /\b(?:answers?|says?|prints?|shows?|returns?|outputs?|reads?|expected?|must|should|is|are|get|see|still|now|Antwort|steht|ergibt|kommt|dice|sale)\b|:\s*`[^`]*`|\(`/i;
 
-function plainOutput(outcomes: readonly Outcome[]): string {
-  return outcomes.map(({ stdout, stderr }) => `${stdout}\n${stderr}`).join('\n');
+function combinedOutput(lineResults: readonly Outcome[]): string {
+  return lineResults.map(({ stdout, stderr }) => `${stdout}\n${stderr}`).join('\n');
 }
 
-/** What stands between backticks and looks like an answer has to be there. */
-function quotes({ text, outcomes, run }: Scene): Verdict {
-  if (!outcomes.some(({ acts }) => acts.some(({ answer }) => answer.stdout !== ''))) return null;
-  const typed = run.step.lines.map((line) => line.text).join('\n');
+/** Checks that text in backticks that looks like a reply appears in the output. */
+function checkQuotedOutput({ text, lineResults, run }: ClaimInput): Verdict {
+  if (!lineResults.some(({ records }) => records.some(({ answer }) => answer.stdout !== ''))) return null;
+  const commandText = run.step.lines.map((line) => line.text).join('\n');
   const quoted = [...text.matchAll(/`([^`]+)`/g)].map(([, each = '']) => each.trim());
-  const plain = /\bOK \d+ usable Sentinels\b/.exec(text)?.[0];
-  const meant = [...quoted, ...(plain === undefined || quoted.length > 0 ? [] : [plain])].filter(
+  const unquoted = /\bOK \d+ usable Sentinels\b/.exec(text)?.[0];
+  const expected = [...quoted, ...(unquoted === undefined || quoted.length > 0 ? [] : [unquoted])].filter(
     (each) =>
-      ANSWER.test(each) && !isCommand(each) && (!typed.includes(each) || /^(?:OK|PONG|\d+)$/.test(each)),
+      QUOTABLE_OUTPUT.test(each) &&
+      !isCommand(each) &&
+      (!commandText.includes(each) || /^(?:OK|PONG|\d+)$/.test(each)),
   );
-  if (meant.length === 0 || !SAYS.test(text)) return null;
-  const output = plainOutput(outcomes);
-  const isThere = (each: string) =>
+  if (expected.length === 0 || !OUTPUT_KEYWORD.test(text)) return null;
+  const output = combinedOutput(lineResults);
+  const isInOutput = (each: string) =>
     new RegExp(
       `(?<![\\w.])${each.replace(/^\(integer\) |^"|"$/g, '').replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?![\\w]|\\.\\d)`,
       'i',
     ).test(output) ||
-    (each === '(nil)' && outcomes.some(({ stdout }) => stdout.trim() === ''));
-  const isEither = /`\s*(?:or|oder|o|ou|\/)\s*`/.test(text);
-  const missing = meant.filter((each) => !isThere(each));
-  if (missing.length === 0 || (isEither && missing.length < meant.length)) return HOLDS;
-  const said = outcomes
+    (each === '(nil)' && lineResults.some(({ stdout }) => stdout.trim() === ''));
+  const hasAlternatives = /`\s*(?:or|oder|o|ou|\/)\s*`/.test(text);
+  const missing = expected.filter((each) => !isInOutput(each));
+  if (missing.length === 0 || (hasAlternatives && missing.length < expected.length)) return HOLDS;
+  const actual = lineResults
     .findLast(({ stdout }) => stdout.trim() !== '')
     ?.stdout.trim()
     .split('\n')[0];
-  return broken(
-    said === undefined
+  return violated(
+    actual === undefined
       ? `there is no ${missing[0]} in the answer`
-      : `the answer is ${said}, not ${missing[0]}`,
+      : `the answer is ${actual}, not ${missing[0]}`,
   );
 }
 
-/** `everything away, so that the next group finds it empty` */
-function isEmptied({ text, outcomes, cast }: Scene): Verdict {
-  const down = outcomes
-    .flatMap(({ acts }) => acts)
+/** Checks claims that `down` or `rm` deletes all data, such as `so that the next group finds it empty`. */
+function checkDataRemoved({ text, lineResults, context }: ClaimInput): Verdict {
+  const down = lineResults
+    .flatMap(({ records }) => records)
     .find(
       ({ command, args }) =>
         (command === 'docker compose' && (args.includes('down') || args.includes('rm'))) ||
         (command === 'docker' && args.includes('down')),
     );
   if (down === undefined || !EMPTIED.test(text)) return null;
-  if (cast.keptVolumes.length === 0) return HOLDS;
-  return broken(`without -v the volumes stay, and the data with them: ${list(cast.keptVolumes)}`);
+  if (context.keptVolumes.length === 0) return HOLDS;
+  return violated(`without -v the volumes stay, and the data with them: ${list(context.keptVolumes)}`);
 }
 
-/** `all containers are healthy` */
-function isWell({ text, outcomes, cast }: Scene): Verdict {
+/** Checks claims such as `all containers are healthy`. */
+function checkAllHealthy({ text, lineResults, context }: ClaimInput): Verdict {
   if (
     !/\b(?:all|every|each|both|alle|todos|tous)\b.*\b(?:healthy|gesund|saludables?)\b/i.test(text) ||
     NOT.test(text)
   )
     return null;
-  const lines = outcomes.flatMap(({ stdout }) => stdout.split('\n'));
-  const sick = lines.find((line) => line.includes('(unhealthy)'));
-  if (sick === undefined) return lines.some((line) => line.includes('(healthy)')) ? HOLDS : null;
-  const name = [...cast.named.keys()].find((each) => sick.includes(each)) ?? 'one of them';
-  return broken(`${name} is unhealthy`);
+  const lines = lineResults.flatMap(({ stdout }) => stdout.split('\n'));
+  const unhealthyLine = lines.find((line) => line.includes('(unhealthy)'));
+  if (unhealthyLine === undefined) return lines.some((line) => line.includes('(healthy)')) ? HOLDS : null;
+  const name = [...context.named.keys()].find((each) => unhealthyLine.includes(each)) ?? 'one of them';
+  return violated(`${name} is unhealthy`);
 }
 
-const CHECKS: readonly ((scene: Scene) => Verdict)[] = [
-  fields,
-  whoIsMaster,
-  itsRole,
-  somebodyElse,
-  quotes,
-  isEmptied,
-  isWell,
+const CHECKS: readonly ((input: ClaimInput) => Verdict)[] = [
+  checkFields,
+  checkMasterIdentity,
+  checkRole,
+  checkFailover,
+  checkQuotedOutput,
+  checkDataRemoved,
+  checkAllHealthy,
 ];
 
-/** The first promise that is not kept; `holds` when there is one that is. */
-export function judgeSentence(text: string, outcomes: readonly Outcome[], run: StepRun, cast: Cast): Verdict {
+/** Returns the sentence's first false claim, else a passing verdict if it has a true claim, else null. */
+export function judgeSentence(
+  text: string,
+  lineResults: readonly Outcome[],
+  run: StepRun,
+  context: Cast,
+): Verdict {
   if (isQuestion(text)) return null;
-  const scene = { text, outcomes, run, cast };
-  const verdicts = CHECKS.map((check) => check(scene)).filter((verdict) => verdict !== null);
+  const input = { text, lineResults, run, context };
+  const verdicts = CHECKS.map((check) => check(input)).filter((verdict) => verdict !== null);
   return verdicts.find(({ holds }) => !holds) ?? verdicts[0] ?? null;
 }
 
-/** Of what a script prints only that somebody has taken over is a promise: it may also name who was master before. */
+/**
+ * Checks a line that a script printed. Only a claim that a failover happened counts, because such a line may
+ * also name the former master.
+ */
 export function judgeConclusion(
   text: string,
-  outcomes: readonly Outcome[],
+  lineResults: readonly Outcome[],
   run: StepRun,
-  cast: Cast,
+  context: Cast,
 ): Verdict {
-  return somebodyElse({ text, outcomes, run, cast });
+  return checkFailover({ text, lineResults, run, context });
 }

@@ -1,38 +1,46 @@
-/** What became of the data that the document wrote, and of what it put back. */
+/**
+ * Detects lost data: keys that a runbook wrote and can no longer read, and backup restores that had no
+ * effect.
+ */
 import type { Act } from '../../../experiment/host/dockerHost.ts';
 import type { Outcome, StepRun } from '../rehearsal.ts';
 import type { Finding } from './errors.ts';
 import { errorIn } from './errors.ts';
 
-const WRITES =
+const WRITE_COMMANDS =
   /^(?:set|setex|setnx|getset|append|incr|incrby|decr|mset|lpush|rpush|sadd|zadd|zincrby|hset|hmset|hincrby|xadd|pfadd)$/i;
-const READS =
+const READ_COMMANDS =
   /^(?:get|llen|scard|zcard|hlen|strlen|lrange|smembers|zscore|hget|hgetall|mget|lindex|exists|zrange|xlen|getrange)$/i;
 
-/** The command itself, behind the options of redis-cli. */
-function commandOf({ args }: Act): readonly string[] {
-  const at = args.findIndex((word) => WRITES.test(word) || READS.test(word));
-  return at < 0 ? [] : args.slice(at);
+/**
+ * Returns the Redis read or write command with its arguments, without the redis-cli options. Empty if there
+ * is none.
+ */
+function dataCommandOf({ args }: Act): readonly string[] {
+  const index = args.findIndex((arg) => WRITE_COMMANDS.test(arg) || READ_COMMANDS.test(arg));
+  return index < 0 ? [] : args.slice(index);
 }
 
-/** Keys that the document has written so far, and that nobody has removed. */
+/** Tracks the keys that the runbook has written and not deleted. */
 export class Written {
   readonly #keys = new Set<string>();
 
-  /** Reads of a step that find nothing where something was written. */
-  missing({ outcomes }: StepRun): Finding[] {
-    return outcomes.flatMap((outcome) => outcome.acts.flatMap((act) => this.#look(outcome, act)));
+  /** Reports each read in the step that returns nothing for a key written earlier. */
+  missing({ lineResults }: StepRun): Finding[] {
+    return lineResults.flatMap((lineResult) =>
+      lineResult.records.flatMap((record) => this.#checkCommand(lineResult, record)),
+    );
   }
 
-  #look({ line }: Outcome, act: Act): Finding[] {
-    if (!/-cli$/.test(act.command) || errorIn(act) !== null) return [];
-    if (act.args.some((word) => /^(?:flushall|flushdb)$/i.test(word))) this.#keys.clear();
-    const [name = '', key = ''] = commandOf(act);
-    const del = act.args.findIndex((word) => /^(?:del|unlink)$/i.test(word));
-    if (del >= 0) for (const each of act.args.slice(del + 1)) this.#keys.delete(each);
-    if (WRITES.test(name)) this.#keys.add(key);
-    if (!READS.test(name) || !this.#keys.has(key)) return [];
-    const answer = act.answer.stdout.replace(/\(integer\)|[\s"]/g, '');
+  #checkCommand({ line }: Outcome, record: Act): Finding[] {
+    if (!/-cli$/.test(record.command) || errorIn(record) !== null) return [];
+    if (record.args.some((arg) => /^(?:flushall|flushdb)$/i.test(arg))) this.#keys.clear();
+    const [name = '', key = ''] = dataCommandOf(record);
+    const del = record.args.findIndex((arg) => /^(?:del|unlink)$/i.test(arg));
+    if (del >= 0) for (const each of record.args.slice(del + 1)) this.#keys.delete(each);
+    if (WRITE_COMMANDS.test(name)) this.#keys.add(key);
+    if (!READ_COMMANDS.test(name) || !this.#keys.has(key)) return [];
+    const answer = record.answer.stdout.replace(/\(integer\)|[\s"]/g, '');
     const isEmpty = answer === '' || answer === '0' || answer === '(nil)' || answer === '(emptyarray)';
     return isEmpty
       ? [{ kind: 'data', line, what: `${key} is gone: the answer is ${answer === '' ? 'empty' : answer}` }]
@@ -40,9 +48,12 @@ export class Written {
   }
 }
 
-/** An RDB that was put back is of use where the server that reads it is, and stays, the master. */
-export function lostRestorations({ restorations, outcomes, after }: StepRun): Finding[] {
-  const line = outcomes.at(-1)?.line ?? 0;
+/**
+ * Reports a restored RDB file that has no effect, because the server loads its AOF instead or does not end up
+ * as master.
+ */
+export function lostRestorations({ restorations, lineResults, after }: StepRun): Finding[] {
+  const line = lineResults.at(-1)?.line ?? 0;
   const masters = new Set(after.masters.values());
   const ignored = restorations.find(({ isIgnored }) => isIgnored);
   if (ignored !== undefined) {

@@ -1,23 +1,24 @@
-/** What went wrong by its own words: errors of Redis, of Docker and of the shell. */
+/** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
 import type { Act } from '../../../experiment/host/dockerHost.ts';
 import type { Outcome, StepRun } from '../rehearsal.ts';
 import { EXPECTS_ERROR } from './lexicon.ts';
 
-/** What is worst stands first. */
+/** Kinds of finding, most severe first: lost data, a false claim, a failed command. */
 export const KINDS = ['data', 'promise', 'error'] as const;
 
 export interface Finding {
   readonly kind: (typeof KINDS)[number];
-  /** The line of the document that shows it. */
+  /** Number of the runbook line that the finding refers to. */
   readonly line: number;
+  /** Description of the problem, as shown in the report. */
   readonly what: string;
 }
 
-const REFUSAL =
+const REDIS_ERROR =
   /^(?:\d+\) )?(?:\(error\) )?((?:ERR|NOAUTH|WRONGPASS|READONLY|NOREPLICAS|MASTERDOWN|LOADING|NOQUORUM|NOGOODSLAVE|INPROG|MISCONF|NOPERM|DENIED|WRONGTYPE|OOM|EXECABORT|NOPROTO|NOMASTERLINK|UNBLOCKED|BUSY|BUSYGROUP|UNKILLABLE) .+)$/m;
 
-/** What an error means, in plain words. */
-const MEANINGS: readonly (readonly [RegExp, string])[] = [
+/** Plain-language explanations of error messages. */
+const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [/^NOAUTH/, 'no password is given, and Redis refuses the command'],
   [/^WRONGPASS|AUTH failed: WRONGPASS/, 'the password is wrong'],
   [/^READONLY/, 'the node is a replica, and takes no writes'],
@@ -43,62 +44,65 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/executable file not found/, 'the image does not have this program'],
 ];
 
-function meaningOf(message: string): string {
-  const meaning = MEANINGS.find(([pattern]) => pattern.test(message))?.[1];
+function explainError(message: string): string {
+  const explanation = EXPLANATIONS.find(([pattern]) => pattern.test(message))?.[1];
   const short = message
     .replace(/^Error response from daemon: /, '')
     .replace(/\s+/g, ' ')
     .slice(0, 160);
-  return meaning === undefined ? short : `${meaning}: ${short}`;
+  return explanation === undefined ? short : `${explanation}: ${short}`;
 }
 
-/** Who has seen enough presses Ctrl-C. */
-const INTERRUPTED = 130;
+/** Exit code after Ctrl-C. It is no error, because users end commands such as `MONITOR` this way. */
+const INTERRUPTED_EXIT_CODE = 130;
 
-/** The first error in an answer, or null. */
+/** Returns the first error message of a command, or null if it succeeded. */
 export function errorIn({ command, answer: { stdout, stderr, exitCode } }: Act): string | null {
   const isCli = /-cli$/.test(command);
-  const refusal = isCli
+  const cliError = isCli
     ? (/^AUTH failed: (WRONGPASS .+)$/m.exec(stderr)?.[1] ??
-      REFUSAL.exec(stdout)?.[1] ??
+      REDIS_ERROR.exec(stdout)?.[1] ??
       /^(?:AUTH failed: .+|Could not connect.+|Error: .+)$/m.exec(stderr)?.[0])
     : undefined;
-  if (refusal !== undefined) return refusal;
-  if (exitCode === 0 || exitCode === INTERRUPTED) return null;
-  // Compose tells first what went well.
+  if (cliError !== undefined) return cliError;
+  if (exitCode === 0 || exitCode === INTERRUPTED_EXIT_CODE) return null;
+  // Compose writes its progress lines to stderr before the error.
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !/^ Container /.test(line));
   return lines[0] ?? `it ends with status ${exitCode}`;
 }
 
-/** Whether the document says that this happens: by the error's own word, or by one for failures. */
-function isAnnounced(message: string, { step }: StepRun, comments: string): boolean {
-  const word = /^[A-Z]{3,}/.exec(message)?.[0];
+/**
+ * Whether the runbook expects this error: it mentions the error code (such as `READONLY`) or a word for
+ * failure.
+ */
+function isExpectedError(message: string, { step }: StepRun, comments: string): boolean {
+  const errorCode = /^[A-Z]{3,}/.exec(message)?.[0];
   const texts = [...step.before, ...step.after].map(({ text }) => text);
-  const said = [...texts, ...step.shown, comments].join('\n');
-  if (word !== undefined && word !== 'ERR' && said.includes(word)) return true;
+  const runbookText = [...texts, ...step.sampleOutput, comments].join('\n');
+  if (errorCode !== undefined && errorCode !== 'ERR' && runbookText.includes(errorCode)) return true;
   return [...texts, ...comments.split('\n')].some((text) => EXPECTS_ERROR.test(text));
 }
 
-const CONNECTION = /Connection refused|Could not connect|not running/;
+const CONNECTION_ERROR = /Connection refused|Could not connect|not running/;
 
-function failedActs(run: StepRun, outcome: Outcome, comments: string): Finding[] {
-  return outcome.acts.flatMap((act) => {
-    const message = errorIn(act);
-    if (message === null || (act.isAsked && CONNECTION.test(message))) return [];
-    // A command that is only there to be sure that something is gone.
-    if (act.isAsked && /^(?:docker|docker compose)$/.test(act.command)) return [];
-    return isAnnounced(message, run, comments)
+function findFailedCommands(run: StepRun, lineResult: Outcome, comments: string): Finding[] {
+  return lineResult.records.flatMap((record) => {
+    const message = errorIn(record);
+    if (message === null || (record.isCondition && CONNECTION_ERROR.test(message))) return [];
+    // A Docker command whose failure the script handles, as in `docker rm x || true`, is no error.
+    if (record.isCondition && /^(?:docker|docker compose)$/.test(record.command)) return [];
+    return isExpectedError(message, run, comments)
       ? []
-      : [{ kind: 'error', line: outcome.line, what: meaningOf(message) }];
+      : [{ kind: 'error', line: lineResult.line, what: explainError(message) }];
   });
 }
 
-/** `... | grep role:slave` prints nothing. */
-function foundNothing({ text, line, stdout, acts }: Outcome): Finding[] {
+/** Reports a line such as `... | grep role:slave` that prints nothing. */
+function findEmptyGrep({ text, line, stdout, records }: Outcome): Finding[] {
   const pattern = /\|\s*e?grep\s+(?!-[a-zA-Z]*[vqc])(?:-\S+\s+)*(?:"([^"]+)"|'([^']+)'|(\S+))\s*$/.exec(
     text.replace(/\s+#.*$/, ''),
   );
-  const hasAnswer = acts.some(({ answer }) => answer.stdout.trim() !== '');
+  const hasAnswer = records.some(({ answer }) => answer.stdout.trim() !== '');
   if (pattern === null || stdout.trim() !== '' || !hasAnswer) return [];
   return [
     {
@@ -109,21 +113,23 @@ function foundNothing({ text, line, stdout, acts }: Outcome): Finding[] {
   ];
 }
 
-/** A script that says itself that it failed. */
-const SAYS_FAILED = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
+/** Matches a failure message that a script prints itself. */
+const FAILURE_MESSAGE = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
 
-function saysFailed({ line, stdout, acts }: Outcome): Finding[] {
-  const answers = new Set(acts.flatMap(({ answer }) => answer.stdout.split('\n')));
-  const own = stdout.split('\n').filter((text) => !answers.has(text));
-  const said = SAYS_FAILED.exec(own.join('\n'))?.[0];
-  return said === undefined ? [] : [{ kind: 'error', line, what: `it says itself: ${said.trim()}` }];
+function findPrintedFailure({ line, stdout, records }: Outcome): Finding[] {
+  const replyLines = new Set(records.flatMap(({ answer }) => answer.stdout.split('\n')));
+  const scriptLines = stdout.split('\n').filter((text) => !replyLines.has(text));
+  const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
+  return failureLine === undefined
+    ? []
+    : [{ kind: 'error', line, what: `it says itself: ${failureLine.trim()}` }];
 }
 
-/** The shell of the simulation gives up on what goes on and on. */
-const ENDLESS = /too many iterations|limit exceeded|maximum .* exceeded|increase executionLimits/i;
+/** Matches the errors with which the simulated shell aborts at an execution limit. */
+const LIMIT_ERROR = /too many iterations|limit exceeded|maximum .* exceeded|increase executionLimits/i;
 
 export function isEndless({ stderr }: StepRun): boolean {
-  return ENDLESS.test(stderr);
+  return LIMIT_ERROR.test(stderr);
 }
 
 export function errorsIn(run: StepRun): Finding[] {
@@ -131,19 +137,19 @@ export function errorsIn(run: StepRun): Finding[] {
     .filter(({ text }) => text.includes('#'))
     .map(({ text }) => text.replace(/^[^#]*#/, ''))
     .join('\n');
-  const endless: Finding[] = isEndless(run)
+  const limitFindings: Finding[] = isEndless(run)
     ? [
         {
           kind: 'error',
-          line: run.outcomes.at(-1)?.line ?? run.step.line,
+          line: run.lineResults.at(-1)?.line ?? run.step.line,
           what: 'it does not come to an end here',
         },
       ]
     : [];
-  const own = run.outcomes.flatMap((outcome) => [
-    ...failedActs(run, outcome, comments),
-    ...foundNothing(outcome),
-    ...saysFailed(outcome),
+  const lineFindings = run.lineResults.flatMap((lineResult) => [
+    ...findFailedCommands(run, lineResult, comments),
+    ...findEmptyGrep(lineResult),
+    ...findPrintedFailure(lineResult),
   ]);
-  return [...endless, ...own];
+  return [...limitFindings, ...lineFindings];
 }

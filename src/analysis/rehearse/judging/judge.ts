@@ -1,4 +1,4 @@
-/** Whether a step does what its document says. */
+/** Evaluates whether a step does what its runbook says, by running all checks on the step's results. */
 
 import type { Sentence } from '../reading/step.ts';
 import type { StepRun } from '../rehearsal.ts';
@@ -14,42 +14,45 @@ export interface Judgement {
   readonly findings: readonly Finding[];
 }
 
-const CLUSTER =
+const CLUSTER_COMMAND =
   /^(?:redis-cli|valkey-cli|docker|docker compose|kubectl|systemctl|service|ping|kill|pkill|killall|redis-server|valkey-server|make)$/;
-const WAITS = /^\s*sleep\s/;
+const SLEEP_COMMAND = /^\s*sleep\s/;
 
-/** Remarks in the code are about the lines behind them, or about their own. */
-function remarked(run: StepRun, cast: Cast): Finding[] {
+/**
+ * Checks the claims in shell comments. A trailing comment refers to its own line, any other to the lines
+ * below it.
+ */
+function checkComments(run: StepRun, context: Cast): Finding[] {
   const { lines } = run.step;
-  const remarks = lines.flatMap(({ text, line }) => {
-    const remark = /(?:^|\s)#(?!!)\s*(.*)$/.exec(text)?.[1];
-    return remark === undefined || /\$#|['"][^'"]*#[^'"]*['"]/.test(text)
+  const comments = lines.flatMap(({ text, line }) => {
+    const comment = /(?:^|\s)#(?!!)\s*(.*)$/.exec(text)?.[1];
+    return comment === undefined || /\$#|['"][^'"]*#[^'"]*['"]/.test(text)
       ? []
-      : [{ line, remark, isOwn: !text.trim().startsWith('#') }];
+      : [{ line, comment, isTrailing: !text.trim().startsWith('#') }];
   });
-  return remarks.flatMap(({ line, remark, isOwn }, index) => {
+  return comments.flatMap(({ line, comment, isTrailing }, index) => {
     const next =
-      remarks.slice(index + 1).find((each) => each.line > line + (isOwn ? 0 : 1))?.line ??
+      comments.slice(index + 1).find((each) => each.line > line + (isTrailing ? 0 : 1))?.line ??
       Number.POSITIVE_INFINITY;
-    const scope = run.outcomes.filter((outcome) =>
-      isOwn ? outcome.line === line : outcome.line > line && outcome.line < next,
+    const scope = run.lineResults.filter((lineResult) =>
+      isTrailing ? lineResult.line === line : lineResult.line > line && lineResult.line < next,
     );
-    const verdict = judgeSentence(remark, scope, run, cast);
+    const verdict = judgeSentence(comment, scope, run, context);
     return verdict === null || verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];
   });
 }
 
-/** What a script prints of its own when it has done something: `Failover completed`, whatever happened. */
-function concluded(run: StepRun, cast: Cast): Finding[] {
-  return run.outcomes.flatMap(({ stdout, line }, index) => {
-    const scope = run.outcomes.slice(0, index + 1);
-    const answers = new Set(
-      scope.flatMap(({ acts }) => acts).flatMap(({ answer }) => answer.stdout.split('\n')),
+/** Checks the messages that a script prints itself, such as an unconditional `Failover completed`. */
+function checkPrintedMessages(run: StepRun, context: Cast): Finding[] {
+  return run.lineResults.flatMap(({ stdout, line }, index) => {
+    const scope = run.lineResults.slice(0, index + 1);
+    const replyLines = new Set(
+      scope.flatMap(({ records }) => records).flatMap(({ answer }) => answer.stdout.split('\n')),
     );
-    if (answers.size === 0) return [];
-    const said = stdout.split('\n').filter((text) => /[a-z]{3}/i.test(text) && !answers.has(text));
-    return said.flatMap((text): Finding[] => {
-      const verdict = judgeConclusion(text, scope, run, cast);
+    if (replyLines.size === 0) return [];
+    const scriptLines = stdout.split('\n').filter((text) => /[a-z]{3}/i.test(text) && !replyLines.has(text));
+    return scriptLines.flatMap((text): Finding[] => {
+      const verdict = judgeConclusion(text, scope, run, context);
       return verdict === null || verdict.holds
         ? []
         : [{ kind: 'promise', line, what: `it prints "${text.trim()}", but ${verdict.what}` }];
@@ -57,8 +60,8 @@ function concluded(run: StepRun, cast: Cast): Finding[] {
   });
 }
 
-/** Fields of an answer that are the same whenever the document is right. */
-const STABLE = [
+/** Reply fields that do not vary between runs, so they must match the sample output in the runbook. */
+const STABLE_FIELDS = [
   'role',
   'master_link_status',
   'connected_slaves',
@@ -67,105 +70,111 @@ const STABLE = [
   'quorum',
 ];
 
-function shownOtherwise({ step, outcomes }: StepRun): Finding[] {
-  const shown = { line: step.line, text: '', stdout: step.shown.join('\n'), stderr: '', acts: [] };
-  const asked = outcomes
-    .flatMap(({ acts }) => acts)
+function checkSampleFields({ step, lineResults }: StepRun): Finding[] {
+  const sample = { line: step.line, text: '', stdout: step.sampleOutput.join('\n'), stderr: '', records: [] };
+  const configNames = lineResults
+    .flatMap(({ records }) => records)
     .flatMap(({ args }) => {
-      const at = args.findIndex((word) => /^config$/i.test(word));
-      return at >= 0 && /^get$/i.test(args[at + 1] ?? '') ? [args[at + 2] ?? ''] : [];
+      const index = args.findIndex((arg) => /^config$/i.test(arg));
+      return index >= 0 && /^get$/i.test(args[index + 1] ?? '') ? [args[index + 2] ?? ''] : [];
     });
-  return [...STABLE, ...asked].flatMap((name) => {
-    const [wanted, found] = [fieldShown(name, [shown]), fieldShown(name, outcomes)];
-    if (wanted === undefined || found === undefined || wanted === found) return [];
-    return [{ kind: 'promise', line: step.line, what: `the answer is ${name}: ${found}, not ${wanted}` }];
+  return [...STABLE_FIELDS, ...configNames].flatMap((name) => {
+    const [expected, actual] = [fieldShown(name, [sample]), fieldShown(name, lineResults)];
+    if (expected === undefined || actual === undefined || expected === actual) return [];
+    return [{ kind: 'promise', line: step.line, what: `the answer is ${name}: ${actual}, not ${expected}` }];
   });
 }
 
-/** The document shows the answer `slave`, or a container that is healthy. */
-function shownState({ step, outcomes }: StepRun, { named }: Cast): Finding[] {
-  const shown = step.shown.join('\n');
-  const output = outcomes.map(({ stdout }) => stdout).join('\n');
-  const [wanted, found] = [rolesIn(shown), rolesShown(outcomes)];
-  const other =
-    wanted.length === found.length ? found.find((each, place) => each !== wanted[place]) : undefined;
-  const role = other === 'master' ? 'master, not slave' : 'slave, not master';
-  const says = (text: string, name: string, health: string) =>
+/** Compares the roles and container health in the runbook's sample output with the actual output. */
+function checkSampleState({ step, lineResults }: StepRun, { named }: Cast): Finding[] {
+  const sample = step.sampleOutput.join('\n');
+  const output = lineResults.map(({ stdout }) => stdout).join('\n');
+  const [expected, actual] = [rolesIn(sample), rolesShown(lineResults)];
+  const mismatch =
+    expected.length === actual.length ? actual.find((each, index) => each !== expected[index]) : undefined;
+  const role = mismatch === 'master' ? 'master, not slave' : 'slave, not master';
+  const showsHealth = (text: string, name: string, health: string) =>
     text.split('\n').some((line) => line.includes(name) && line.includes(`(${health})`));
-  const sick = [...named.keys()].find(
-    (name) => says(shown, name, 'healthy') && says(output, name, 'unhealthy'),
+  const unhealthy = [...named.keys()].find(
+    (name) => showsHealth(sample, name, 'healthy') && showsHealth(output, name, 'unhealthy'),
   );
   const findings = [
-    ...(other === undefined ? [] : [`the answer is ${role}`]),
-    ...(sick === undefined ? [] : [`${sick} is unhealthy`]),
+    ...(mismatch === undefined ? [] : [`the answer is ${role}`]),
+    ...(unhealthy === undefined ? [] : [`${unhealthy} is unhealthy`]),
   ];
   return findings.map((what) => ({ kind: 'promise', line: step.line, what }));
 }
 
-/** A link to the master that is down, and nobody says that it should be. */
-function brokenLink({ step, outcomes }: StepRun): Finding[] {
+/** Reports `master_link_status:down` in the output, unless the runbook says that the link is down. */
+function checkReplicationLink({ step, lineResults }: StepRun): Finding[] {
   const text = [...step.before, ...step.after].map((each) => each.text).join(' ');
-  const outcome = outcomes.findLast(({ stdout }) => stdout.includes('master_link_status:'));
+  const lineResult = lineResults.findLast(({ stdout }) => stdout.includes('master_link_status:'));
   if (
-    outcome === undefined ||
-    !outcome.stdout.includes('master_link_status:down') ||
+    lineResult === undefined ||
+    !lineResult.stdout.includes('master_link_status:down') ||
     /link\S*:?\s*down/i.test(text)
   )
     return [];
   return [
     {
       kind: 'promise',
-      line: outcome.line,
+      line: lineResult.line,
       what: 'master_link_status:down: the replica gets no data from its master',
     },
   ];
 }
 
-/** Servers that all run, and of which each follows another: no Sentinel sees a master that it could replace. */
-function leaderless({ before, later, outcomes, step }: StepRun): Finding[] {
-  const servers = (look: StepRun['later']) => [...look.nodes.values()].filter(({ role }) => role !== null);
-  const hasMaster = (look: StepRun['later']) => servers(look).some(({ role }) => role === 'master');
-  const isWhole = servers(later).length === servers(before).length;
-  if (!isWhole || !hasMaster(before) || hasMaster(later)) return [];
-  const { line } = outcomes.at(-1) ?? step;
+/**
+ * Reports a step after which all servers run but all are replicas, so the Sentinels have no master to
+ * replace.
+ */
+function checkMasterExists({ before, afterPause, lineResults, step }: StepRun): Finding[] {
+  const servers = (snapshot: StepRun['afterPause']) =>
+    [...snapshot.nodes.values()].filter(({ role }) => role !== null);
+  const hasMaster = (snapshot: StepRun['afterPause']) =>
+    servers(snapshot).some(({ role }) => role === 'master');
+  const areAllRunning = servers(afterPause).length === servers(before).length;
+  if (!areAllRunning || !hasMaster(before) || hasMaster(afterPause)) return [];
+  const { line } = lineResults.at(-1) ?? step;
   return [
     { kind: 'promise', line, what: 'all servers run, and none is a master any more: nobody can write' },
   ];
 }
 
 export class Judge {
-  readonly #written = new Written();
-  /** Sentences that were about the step before. */
-  readonly #spoken = new Set<string>();
+  readonly #writtenKeys = new Written();
+  /** Sentences between two steps that were already checked against the earlier step. */
+  readonly #checkedSentences = new Set<string>();
 
-  judge(run: StepRun, cast: Cast): Judgement {
-    const acts = run.outcomes.flatMap((outcome) => outcome.acts);
-    const missing = this.#written.missing(run);
-    const isFollowed =
-      acts.some(({ command }) => CLUSTER.test(command)) || run.outcomes.some(({ text }) => WAITS.test(text));
-    if (!isFollowed && !isEndless(run)) return { verdict: 'skip', findings: [] };
+  judge(run: StepRun, context: Cast): Judgement {
+    const records = run.lineResults.flatMap((lineResult) => lineResult.records);
+    const missing = this.#writtenKeys.missing(run);
+    const affectsCluster =
+      records.some(({ command }) => CLUSTER_COMMAND.test(command)) ||
+      run.lineResults.some(({ text }) => SLEEP_COMMAND.test(text));
+    if (!affectsCluster && !isEndless(run)) return { verdict: 'skip', findings: [] };
     const sentences = [...run.step.before, ...run.step.after];
     const findings = [
       ...errorsIn(run),
       ...lostRestorations(run),
-      ...sentences.flatMap((sentence) => this.#promised(sentence, run, cast)),
-      ...remarked(run, cast),
-      ...concluded(run, cast),
-      ...shownOtherwise(run),
-      ...shownState(run, cast),
-      ...brokenLink(run),
-      ...leaderless(run),
+      ...sentences.flatMap((sentence) => this.#checkClaim(sentence, run, context)),
+      ...checkComments(run, context),
+      ...checkPrintedMessages(run, context),
+      ...checkSampleFields(run),
+      ...checkSampleState(run, context),
+      ...checkReplicationLink(run),
+      ...checkMasterExists(run),
       ...missing,
     ];
     return { verdict: findings.length > 0 ? 'wrong' : 'ok', findings };
   }
 
-  #promised({ text, line, isShared }: Sentence, run: StepRun, cast: Cast): Finding[] {
+  #checkClaim({ text, line, isShared }: Sentence, run: StepRun, context: Cast): Finding[] {
     const key = `${line} ${text}`;
-    if (this.#spoken.has(key)) return [];
-    const verdict = judgeSentence(text, run.outcomes, run, cast);
+    if (this.#checkedSentences.has(key)) return [];
+    const verdict = judgeSentence(text, run.lineResults, run, context);
     if (verdict === null) return [];
-    if (isShared) this.#spoken.add(key);
+    if (isShared) this.#checkedSentences.add(key);
     return verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];
   }
 }

@@ -1,8 +1,8 @@
-/** The words in which documents promise something: English, with German, Spanish and French beside it. */
+/** Regular expressions that recognise claims in runbooks, in English, German, Spanish and French. */
 
-const either = (...words: readonly string[]): string => `(?:${words.join('|')})`;
+const anyOf = (...words: readonly string[]): string => `(?:${words.join('|')})`;
 
-export const MASTER = either(
+export const MASTER = anyOf(
   'masters?',
   'primary',
   'primar(?:y|ies)',
@@ -13,7 +13,7 @@ export const MASTER = either(
   'ma[iî]tre',
   'Primärknoten',
 );
-export const REPLICA = either(
+export const REPLICA = anyOf(
   'slaves?',
   'replicas?',
   'standbys?',
@@ -26,8 +26,8 @@ export const REPLICA = either(
   'copy of the new \\w+',
 );
 
-/** Before a role: it has it now, or will soon. */
-const IS = either(
+/** Words before a role that say that a node has the role or is about to get it. */
+const LINKING_WORD = anyOf(
   'is',
   'are',
   'be',
@@ -55,25 +55,28 @@ const IS = either(
   'est',
 );
 
-const has = (pattern: string, flags = 'i'): RegExp => new RegExp(pattern, flags);
+const regex = (pattern: string, flags = 'i'): RegExp => new RegExp(pattern, flags);
 
-/** `a replica of the new master`, `the old master`: not the one that the sentence is about. */
-const OTHERS = has(
+/**
+ * Mentions of a master that is not the subject of the sentence: `a replica of the new master`, `the old
+ * master`.
+ */
+const OTHER_MASTER = regex(
   `\\b(?:of|from|by|with|to|follows?|copies|behind|against|des|vom|dem|zum|del|al|du)\\s+(?:(?:the|its|a|any|den|dem|el|la|le)\\s+)?(?:(?:new|current|other|neuen|nuevo|nouveau)\\s+)*${MASTER}\\b|\\b(?:old|original|former|previous|ex|first|failed|stopped|alte[rn]?|ehemalige[rn]?|antiguo|ancien)[\\s-]+${MASTER}\\b`,
   'gi',
 );
 
-export const IS_MASTER = has(`\\b${IS}\\b(?:\\W+[\\w-]+){0,4}?\\W+${MASTER}\\b`);
-export const IS_REPLICA = has(`\\b${IS}\\b(?:\\W+[\\w-]+){0,4}?\\W+${REPLICA}\\b`);
+export const IS_MASTER = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${MASTER}\\b`);
+export const IS_REPLICA = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${REPLICA}\\b`);
 
-export const withoutOthers = (text: string): string => text.replace(OTHERS, ' ');
+export const withoutOthers = (text: string): string => text.replace(OTHER_MASTER, ' ');
 
 export const NOT =
   /\b(?:not|no|never|nobody|none|isn't|aren't|doesn't|won't|don't|cannot|can't|without|nicht|kein\w*|niemand|nie|no longer|nadie|nunca|pas|personne)\b/i;
 
-/** Somebody else is master than before. */
-export const CHANGED = has(
-  either(
+/** Matches a claim that the master has changed. */
+export const CHANGED = regex(
+  anyOf(
     `\\b(?:has|have|had|will|should|must|to|now|soon)?\\s*(?:taken|takes?|took) over\\b`,
     `\\banother\\s+(?:node|one|address|ip|redis|server|instance|container|${MASTER}|${REPLICA}|machine|host)\\b`,
     `\\b(?:a )?different\\s+(?:node|one|address|ip|redis|server|${MASTER}|host|port)\\b`,
@@ -88,11 +91,11 @@ export const CHANGED = has(
   ),
 );
 
-/** The same node is master again, as before. */
+/** Matches a statement that a command is expected to fail. */
 export const EXPECTS_ERROR =
   /\b(?:fails?|failed|failing|refused?|refuses|rejects?|rejected|errors?|denied|denies|not (?:possible|allowed|accepted)|cannot|can't|can no longer|won't|unable|no longer (?:answers?|reachable)|nobody (?:gets|can)|without (?:it|the password) |down|Fehler\w*|schlägt fehl|abgelehnt|verweigert|falla|erreur)\b/i;
 
-/** Nothing of before is to be left. */
+/** Matches a claim that all data is deleted. */
 export const EMPTIED =
   /\b(?:empty|emptied|from scratch|clean slate|fresh (?:start|cluster|data)|wipes?|wiped|erases?|without (?:your|any|the|old) \w*\s*(?:data|keys?|messages?|messages|entries)?|all data (?:is|are) (?:gone|deleted|removed)|(?:remove|delete|destroy)s? (?:all|everything|the data)|leer(?:en|es|er)?|alle Daten|vac[ií]o)\b/i;
 

@@ -1,4 +1,6 @@
-/** Who is locked out by a password that was changed in one place, as soon as he has to log in again. */
+/**
+ * Detects replicas and Sentinels that cannot reconnect because the password was changed on the master only.
+ */
 import { logIn, needsNoAuth } from '../../../../models/acl/access.ts';
 import type { RedisState } from '../../../../models/redis/index.ts';
 import type { SentinelState } from '../../../../models/sentinel/index.ts';
@@ -13,42 +15,47 @@ function canLogIn(master: RedisState, password: string): boolean {
   return needsNoAuth(config) || 'limits' in logIn(config, { kind: 'AUTH', user: null, password });
 }
 
-/** Those that know a password which their master does not take. */
-export function lockedOut(site: DockerRuntime): readonly string[] {
-  const { redis, sentinels } = site.deployment;
+/** Returns the replicas and Sentinels whose configured password the master rejects. */
+export function lockedOut(runtime: DockerRuntime): readonly string[] {
+  const { redis, sentinels } = runtime.deployment;
   const states = redis.flatMap(({ name }) => {
-    const state = site.stateOf(name);
+    const state = runtime.stateOf(name);
     return state === null ? [] : [{ name, state }];
   });
   const masters = states.filter(({ state }) => state.config.replicaof === null);
   const [master] = masters;
-  // Of several groups nobody knows here who belongs to whom.
+  // With several masters, this check cannot tell which master a node belongs to.
   if (master === undefined || masters.length > 1) return [];
-  const replicas = states.filter(
+  const lockedOutReplicas = states.filter(
     ({ state: { config } }) =>
       config.replicaof !== null && config.masteruser === '' && !canLogIn(master.state, config.masterauth),
   );
-  const watchers = sentinels.filter(({ name }) => {
-    const process = processOf(site.play.cluster, name);
+  const lockedOutSentinels = sentinels.filter(({ name }) => {
+    const process = processOf(runtime.play.cluster, name);
     if (process.status === 'down' || process.status === 'booting') return false;
     const { instances, masterIds } = process.state as SentinelState;
-    const known = instances[masterIds[0]!];
-    return known != null && known.authUser === '' && !canLogIn(master.state, known.authPass);
+    const monitored = instances[masterIds[0]!];
+    return monitored != null && monitored.authUser === '' && !canLogIn(master.state, monitored.authPass);
   });
-  return [...replicas, ...watchers].map(({ name }) => name);
+  return [...lockedOutReplicas, ...lockedOutSentinels].map(({ name }) => name);
 }
 
-/** The step that changed the password, and left these behind. */
+/**
+ * Attributes the locked-out nodes in `names` to the last step that ran `CONFIG SET requirepass`. Null if
+ * there is no such step or `names` is empty.
+ */
 export function lockoutIn(
   runs: readonly StepRun[],
   names: readonly string[],
 ): { readonly run: StepRun; readonly finding: Finding } | null {
-  const changes = ({ args }: { readonly args: readonly string[] }) =>
+  const changesPassword = ({ args }: { readonly args: readonly string[] }) =>
     /\bconfig set\b.*\brequirepass\b/i.test(args.join(' '));
-  const run = runs.findLast(({ outcomes }) => outcomes.some(({ acts }) => acts.some(changes)));
+  const run = runs.findLast(({ lineResults }) =>
+    lineResults.some(({ records }) => records.some(changesPassword)),
+  );
   if (run === undefined || names.length === 0) return null;
-  const { line } = run.outcomes.findLast(({ acts }) => acts.some(changes))!;
-  const [lacks, they] = names.length === 1 ? ['does', 'it is'] : ['do', 'they are'];
-  const what = `${list(names)} ${lacks} not have the new password: ${they} locked out with the next connection`;
+  const { line } = run.lineResults.findLast(({ records }) => records.some(changesPassword))!;
+  const [verb, subject] = names.length === 1 ? ['does', 'it is'] : ['do', 'they are'];
+  const what = `${list(names)} ${verb} not have the new password: ${subject} locked out with the next connection`;
   return { run, finding: { kind: 'promise', line, what } };
 }

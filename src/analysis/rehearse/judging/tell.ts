@@ -1,33 +1,36 @@
-/** What a step did to the cluster, or learned of it, in a sentence. */
+/**
+ * Summarises in one sentence how a step changed the cluster or, if nothing changed, what the step printed.
+ */
 import { list, span } from '../../../util/text/numbers.ts';
 import type { StepRun } from '../rehearsal.ts';
 import { fieldShown, mastersNamed } from './answers.ts';
 import { isDisruption } from './cast.ts';
 import type { Cast } from './claims.ts';
 
-const LONGEST = 90;
+const MAX_OUTPUT_LENGTH = 90;
 
-/** Who takes over, and how long after the last thing that was done before. */
-function takeOvers({ before, later, outcomes, switchedMs }: StepRun): string[] {
-  const act = outcomes
-    .flatMap(({ acts }) => acts)
+/** Describes each failover, with its delay after the last disruptive command. */
+function describeFailovers({ before, afterPause, lineResults, switchedMs }: StepRun): string[] {
+  const record = lineResults
+    .flatMap(({ records }) => records)
     .findLast((each) => switchedMs !== null && each.atMs < switchedMs && isDisruption(each));
-  return [...later.masters].flatMap(([name, node]) => {
+  return [...afterPause.masters].flatMap(([name, node]) => {
     const former = before.masters.get(name);
     if (former === undefined || former === node) return [];
-    const time = act === undefined || switchedMs === null ? '' : ` after ${span(switchedMs - act.atMs)}`;
+    const time =
+      record === undefined || switchedMs === null ? '' : ` after ${span(switchedMs - record.atMs)}`;
     return [`${node} takes over from ${former}${time}`];
   });
 }
 
-function changes({ before, later: after }: StepRun): string[] {
+function describeNodeChanges({ before, afterPause: after }: StepRun): string[] {
   const nodes = [...after.nodes];
-  const now = (isSo: (node: string) => boolean) => nodes.map(([node]) => node).filter(isSo);
+  const nodesWhere = (predicate: (node: string) => boolean) => nodes.map(([node]) => node).filter(predicate);
   const wasUp = (node: string) => before.nodes.get(node)?.isUp === true;
   const isUp = (node: string) => after.nodes.get(node)!.isUp;
-  const down = now((node) => wasUp(node) && !isUp(node));
-  const up = now((node) => !wasUp(node) && isUp(node));
-  const demoted = now(
+  const down = nodesWhere((node) => wasUp(node) && !isUp(node));
+  const up = nodesWhere((node) => !wasUp(node) && isUp(node));
+  const demoted = nodesWhere(
     (node) => before.nodes.get(node)?.role === 'master' && after.nodes.get(node)!.role === 'replica',
   );
   const hasMaster = ({ nodes: all }: StepRun['after']) =>
@@ -45,25 +48,27 @@ function changes({ before, later: after }: StepRun): string[] {
   ];
 }
 
-function learned(run: StepRun, { nodeAt }: Cast): string[] {
-  const last = mastersNamed(run.outcomes, nodeAt).at(-1);
+function describeOutput(run: StepRun, { nodeAt }: Cast): string[] {
+  const last = mastersNamed(run.lineResults, nodeAt).at(-1);
   if (last !== undefined)
     return [`the Sentinels name ${last.node ?? 'nobody'} (${last.address}:${last.port})`];
   const fields = ['role', 'connected_slaves', 'master_link_status'].flatMap((name) => {
-    const value = fieldShown(name, run.outcomes);
+    const value = fieldShown(name, run.lineResults);
     return value === undefined ? [] : [`${name}:${value}`];
   });
   if (fields.length > 0) return [`the answer is ${fields.join(', ')}`];
-  const lines = run.outcomes.flatMap(({ stdout }) => stdout.split('\n')).filter((line) => line.trim() !== '');
+  const lines = run.lineResults
+    .flatMap(({ stdout }) => stdout.split('\n'))
+    .filter((line) => line.trim() !== '');
   const [first] = lines.length > 3 ? [] : lines.slice(-1);
   if (first === undefined) return [];
   return [
-    `the answer is ${first.trim().length > LONGEST ? `${first.trim().slice(0, LONGEST)}…` : first.trim()}`,
+    `the answer is ${first.trim().length > MAX_OUTPUT_LENGTH ? `${first.trim().slice(0, MAX_OUTPUT_LENGTH)}…` : first.trim()}`,
   ];
 }
 
-export function tellOf(run: StepRun, cast: Cast): string {
-  const told = [...takeOvers(run), ...changes(run)];
-  const all = told.length > 0 ? told : learned(run, cast);
+export function tellOf(run: StepRun, context: Cast): string {
+  const effects = [...describeFailovers(run), ...describeNodeChanges(run)];
+  const all = effects.length > 0 ? effects : describeOutput(run, context);
   return all.length > 0 ? all.join('; ') : 'no error';
 }

@@ -1,61 +1,65 @@
-/** A document in Markdown → its steps: blocks without a language, or with that of a shell. */
+/** Parses a Markdown runbook. Each code block with a shell language or no language becomes a step. */
 import { type Piece, piecesOf } from './pieces.ts';
 import { type ChecklistItem, type Runbook, type Sentence, type Step, sentencesIn } from './step.ts';
 import { definedIn, type Session, typedIn } from './typed.ts';
 
-const SHELLS = /^(?:|(?:ba|z|k|da|a)?sh|shell|console|shell-?session|sh-session|terminal|cmd|bash session)$/;
-/** What is shown as an answer has such a language, or none. */
-const OUTPUTS = /^(?:text|txt|plaintext|output|log|none|)$/;
+const SHELL_LANGUAGES =
+  /^(?:|(?:ba|z|k|da|a)?sh|shell|console|shell-?session|sh-session|terminal|cmd|bash session)$/;
+/** Languages of code blocks that hold sample output. */
+const OUTPUT_LANGUAGES = /^(?:text|txt|plaintext|output|log|none|)$/;
 
 const CHECKBOX = /^\[[ xX]\]\s+/;
 
 function isStep({ kind, language }: Piece): boolean {
-  return kind === 'code' && SHELLS.test(language.replace(/[{\s:].*$/, ''));
+  return kind === 'code' && SHELL_LANGUAGES.test(language.replace(/[{\s:].*$/, ''));
 }
 
-/** Where the words around a step end. */
-function isBorder(piece: Piece): boolean {
-  return piece.kind === 'heading' || piece.kind === 'item' || isStep(piece);
+/** Whether a block ends the text that belongs to a step: a heading, a list item or another step. */
+function isBoundary(block: Piece): boolean {
+  return block.kind === 'heading' || block.kind === 'item' || isStep(block);
 }
 
-function sentencesOf(pieces: readonly Piece[]): Sentence[] {
-  return pieces.filter(({ kind }) => kind === 'text').flatMap(({ text, line }) => sentencesIn(text, line));
+function sentencesOf(blocks: readonly Piece[]): Sentence[] {
+  return blocks.filter(({ kind }) => kind === 'text').flatMap(({ text, line }) => sentencesIn(text, line));
 }
 
-/** The pieces from a border before it to the step, without those that stand between two steps and speak of the former. */
-function wordsBefore(pieces: readonly Piece[], at: number): Sentence[] {
-  let from = at;
-  while (from > 0 && !isBorder(pieces[from - 1]!)) from--;
-  const sentences = sentencesOf(pieces.slice(from, at));
-  const isBetween = from > 0 && isStep(pieces[from - 1]!);
+/**
+ * Returns the sentences between the previous boundary and the step at `index`. Sentences that may refer to
+ * the previous step instead are marked as shared.
+ */
+function sentencesBefore(blocks: readonly Piece[], index: number): Sentence[] {
+  let from = index;
+  while (from > 0 && !isBoundary(blocks[from - 1]!)) from--;
+  const sentences = sentencesOf(blocks.slice(from, index));
+  const isBetween = from > 0 && isStep(blocks[from - 1]!);
   if (!isBetween) return sentences;
-  // What ends in a colon introduces this step; anything before it may be about the one before.
+  // A last sentence that ends in a colon introduces this step; the others may refer to the previous step.
   const last = sentences.at(-1);
   return sentences.map((sentence) =>
     sentence === last && /:\W*$/.test(sentence.text) ? sentence : { ...sentence, isShared: true },
   );
 }
 
-function wordsAfter(pieces: readonly Piece[], at: number): Sentence[] {
-  let to = at + 1;
-  while (to < pieces.length && !isBorder(pieces[to]!)) to++;
-  const sentences = sentencesOf(pieces.slice(at + 1, to));
-  const isBetween = to < pieces.length && isStep(pieces[to]!);
+function sentencesAfter(blocks: readonly Piece[], index: number): Sentence[] {
+  let to = index + 1;
+  while (to < blocks.length && !isBoundary(blocks[to]!)) to++;
+  const sentences = sentencesOf(blocks.slice(index + 1, to));
+  const isBetween = to < blocks.length && isStep(blocks[to]!);
   if (!isBetween) return sentences;
   const last = sentences.at(-1);
-  const own = last !== undefined && /:\W*$/.test(last.text) ? sentences.slice(0, -1) : sentences;
-  return own.map((sentence) => ({ ...sentence, isShared: true }));
+  const relevant = last !== undefined && /:\W*$/.test(last.text) ? sentences.slice(0, -1) : sentences;
+  return relevant.map((sentence) => ({ ...sentence, isShared: true }));
 }
 
-/** The answers that follow a step in blocks of their own. */
-function shownAfter(pieces: readonly Piece[], at: number): string[] {
-  const shown: string[] = [];
-  for (const piece of pieces.slice(at + 1)) {
-    if (piece.kind === 'code' && !isStep(piece) && OUTPUTS.test(piece.language))
-      shown.push(...piece.text.split('\n'));
-    else if (piece.kind !== 'text') break;
+/** Returns the lines of the sample output blocks that follow a step. */
+function sampleOutputAfter(blocks: readonly Piece[], index: number): string[] {
+  const lines: string[] = [];
+  for (const block of blocks.slice(index + 1)) {
+    if (block.kind === 'code' && !isStep(block) && OUTPUT_LANGUAGES.test(block.language))
+      lines.push(...block.text.split('\n'));
+    else if (block.kind !== 'text') break;
   }
-  return shown;
+  return lines;
 }
 
 function checklistOf(source: string): ChecklistItem[] {
@@ -68,33 +72,37 @@ function checklistOf(source: string): ChecklistItem[] {
 }
 
 export function readMarkdown(file: string, source: string): Runbook {
-  const pieces = piecesOf(source);
+  const blocks = piecesOf(source);
   const steps: Step[] = [];
   let title = '';
-  let open: Session | null = null;
-  const own = new Set<string>();
-  for (const [at, piece] of pieces.entries()) {
-    if (piece.kind === 'heading') {
-      title = piece.text;
-      open = null;
+  let openSession: Session | null = null;
+  const definedCommands = new Set<string>();
+  for (const [index, block] of blocks.entries()) {
+    if (block.kind === 'heading') {
+      title = block.text;
+      openSession = null;
     }
-    if (!isStep(piece)) continue;
-    const typed = typedIn(piece.text, piece.line, piece.language, open, own);
-    for (const name of definedIn(typed.lines)) own.add(name);
-    open = typed.open;
+    if (!isStep(block)) continue;
+    const parsed = typedIn(block.text, block.line, block.language, openSession, definedCommands);
+    for (const name of definedIn(parsed.lines)) definedCommands.add(name);
+    openSession = parsed.open;
     steps.push({
       n: steps.length + 1,
-      line: piece.line,
-      lines: typed.lines,
-      before: wordsBefore(pieces, at),
-      after: wordsAfter(pieces, at),
-      shown: [...typed.shown, ...shownAfter(pieces, at)],
-      skipped: typed.skipped,
+      line: block.line,
+      lines: parsed.lines,
+      before: sentencesBefore(blocks, index),
+      after: sentencesAfter(blocks, index),
+      sampleOutput: [...parsed.sampleOutput, ...sampleOutputAfter(blocks, index)],
+      skipReason: parsed.skipReason,
       title,
     });
   }
-  const near = new Set(steps.flatMap(({ before, after }) => [...before, ...after]).map(({ line }) => line));
-  const prose = sentencesOf(pieces).filter(({ line, text }) => !near.has(line) && !CHECKBOX.test(text));
+  const stepTextLines = new Set(
+    steps.flatMap(({ before, after }) => [...before, ...after]).map(({ line }) => line),
+  );
+  const prose = sentencesOf(blocks).filter(
+    ({ line, text }) => !stepTextLines.has(line) && !CHECKBOX.test(text),
+  );
   return {
     file,
     kind: 'markdown',

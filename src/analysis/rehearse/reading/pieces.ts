@@ -1,58 +1,63 @@
-/** Markdown → its headings, texts and blocks of code, one after the other. */
+/** Flattens a Markdown document into a list of headings, list item starts, paragraphs and code blocks. */
 import type { Nodes, Root } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
 export interface Piece {
   readonly kind: 'heading' | 'item' | 'text' | 'code';
-  /** As it is written, without its marks. */
+  /** The source text, without heading markers or code fences. */
   readonly text: string;
   readonly line: number;
-  /** Of code, in lower case; empty: none. */
+  /** Language of a code block, in lower case. Empty if there is none. */
   readonly language: string;
 }
 
-function written({ position }: Nodes, source: string): string {
+function sourceTextOf({ position }: Nodes, source: string): string {
   return source.slice(position!.start.offset, position!.end.offset);
 }
 
-/** The first line of what is in a block; a fence stands before it. */
-function codeLine(node: Extract<Nodes, { type: 'code' }>, source: string): number {
-  const isFenced = /^(?:`{3}|~{3})/.test(written(node, source));
+/**
+ * Returns the number of a code block's first content line, which follows the opening fence if there is one.
+ */
+function firstCodeLine(node: Extract<Nodes, { type: 'code' }>, source: string): number {
+  const isFenced = /^(?:`{3}|~{3})/.test(sourceTextOf(node, source));
   return node.position!.start.line + (isFenced ? 1 : 0);
 }
 
-function collect(node: Nodes, source: string, pieces: Piece[]): void {
+function collectBlocks(node: Nodes, source: string, blocks: Piece[]): void {
   const line = node.position?.start.line ?? 1;
-  const piece = (kind: Piece['kind'], text: string) => pieces.push({ kind, text, line, language: '' });
+  const addBlock = (kind: Piece['kind'], text: string) => blocks.push({ kind, text, line, language: '' });
   switch (node.type) {
     case 'heading':
-      piece('heading', written(node, source).replace(/^#+\s*|\s*#+$|\n[=-]+$/g, ''));
+      addBlock('heading', sourceTextOf(node, source).replace(/^#+\s*|\s*#+$|\n[=-]+$/g, ''));
       return;
     case 'paragraph':
     case 'html':
-      // A page of a wiki may hold its headings in bold.
-      piece(/^\*\*[^*]+\*\*:?$/.test(written(node, source)) ? 'heading' : 'text', written(node, source));
+      // Wiki pages often use a bold paragraph as a heading.
+      addBlock(
+        /^\*\*[^*]+\*\*:?$/.test(sourceTextOf(node, source)) ? 'heading' : 'text',
+        sourceTextOf(node, source),
+      );
       return;
     case 'code':
-      pieces.push({
+      blocks.push({
         kind: 'code',
         text: node.value,
-        line: codeLine(node, source),
+        line: firstCodeLine(node, source),
         language: (node.lang ?? '').toLowerCase(),
       });
       return;
     case 'listItem':
-      piece('item', '');
-      for (const child of node.children) collect(child, source, pieces);
+      addBlock('item', '');
+      for (const child of node.children) collectBlocks(child, source, blocks);
       return;
     default:
-      if ('children' in node) for (const child of node.children) collect(child, source, pieces);
+      if ('children' in node) for (const child of node.children) collectBlocks(child, source, blocks);
   }
 }
 
 export function piecesOf(source: string): readonly Piece[] {
   const root: Root = fromMarkdown(source);
-  const pieces: Piece[] = [];
-  collect(root, source, pieces);
-  return pieces;
+  const blocks: Piece[] = [];
+  collectBlocks(root, source, blocks);
+  return blocks;
 }

@@ -1,16 +1,19 @@
-/** A shell script → its steps: stretches of lines, each of which begins with what it prints or remarks about itself. */
+/** Splits a shell script into steps: groups of lines that start with a comment or a printed heading. */
 import { type Runbook, type Sentence, type Step, sentencesIn, type TypedLine } from './step.ts';
 
-/** `echo "== stop the master"`, `log "..."`, `step 3 "..."` */
-const TELLS =
+/** Matches a command that prints a message: `echo "== stop the master"`, `log "..."`, `step 3 "..."`. */
+const PRINT_COMMAND =
   /^\s*(?:echo|printf|print_\w+|log\w*|info|step|title|header|section|say|msg|note|warn|heading|banner)\b\s*(.*)$/;
 
-const REMARK = /^\s*#(?!!)\s?(.*)$/;
-const IS_DEFINED = /^\s*(?:function\s+)?[\w-]+\s*\(\)|^\s*function\s+\w/;
+const COMMENT = /^\s*#(?!!)\s?(.*)$/;
+const FUNCTION_DEFINITION = /^\s*(?:function\s+)?[\w-]+\s*\(\)|^\s*function\s+\w/;
 
-/** The text that is printed, without quotes and the like. */
+/**
+ * Returns the message that a line prints, without quotes, variables and decoration. Null if it is no print
+ * command.
+ */
 export function toldIn(line: string): string | null {
-  const rest = TELLS.exec(line)?.[1];
+  const rest = PRINT_COMMAND.exec(line)?.[1];
   if (rest === undefined) return null;
   const strings = [...rest.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'/g)].map(
     ([, double, single]) => double ?? single ?? '',
@@ -22,17 +25,20 @@ export function toldIn(line: string): string | null {
     .trim();
 }
 
-/** The name of a function, in the line where it begins. */
-const definedIn = (text: string): string => /[\w-]+(?=\s*(?:\(\)|\{))/.exec(text)?.[0] ?? '';
+/** Returns the function name from the first line of a function definition. */
+const functionNameOf = (text: string): string => /[\w-]+(?=\s*(?:\(\)|\{))/.exec(text)?.[0] ?? '';
 
-interface Stretch {
+interface Section {
   readonly lines: TypedLine[];
   readonly words: Sentence[];
-  /** Something was done in it already: what is told now begins the next one, or is its result. */
+  /**
+   * Whether the section has a real command. A later message is that command's result or starts the next
+   * section.
+   */
   hasDone: boolean;
 }
 
-function isDeed(text: string): boolean {
+function isRealCommand(text: string): boolean {
   return (
     text.trim() !== '' &&
     !text.trim().startsWith('#') &&
@@ -41,84 +47,90 @@ function isDeed(text: string): boolean {
   );
 }
 
-/** Functions that are parts of the script: called once, by the script itself, or telling first what they do. */
-function stepFunctionsIn(source: string): ReadonlySet<string> {
+/**
+ * Finds the functions whose bodies count as steps: those called exactly once that are called at the top level
+ * or start by printing a message.
+ */
+function findStepFunctions(source: string): ReadonlySet<string> {
   const definitions = source.matchAll(/^(?:function\s+)?([\w-]+)\s*(?:\(\)\s*)?\{[^\S\n]*\n(.*)$/gm);
-  const found = [...definitions].filter(([, name = '', first = '']) => {
+  const matching = [...definitions].filter(([, name = '', first = '']) => {
     const calls = source.match(new RegExp(`^\\s*${name}(?:[^\\S\\n]+[^()\\n]*)?$`, 'gm')) ?? [];
-    const words = source.match(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'g')) ?? [];
-    const isCalledOnce = calls.length === 1 && words.length === 2;
+    const mentions = source.match(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'g')) ?? [];
+    const isCalledOnce = calls.length === 1 && mentions.length === 2;
     return isCalledOnce && (!/^\s/.test(calls[0]!.replace(/^\n+/, '')) || toldIn(first) !== null);
   });
-  return new Set(found.map(([, name]) => name!));
+  return new Set(matching.map(([, name]) => name!));
 }
 
-/** How deep in blocks a line begins: what is printed within one is a result. */
+/**
+ * Returns the block nesting depth after a line. A message printed inside a block is a result, not a step
+ * heading.
+ */
 function depthAfter(text: string, depth: number): number {
-  const bare = text.replace(/"(?:[^"\\]|\\.)*"|'[^']*'|#.*$/g, '');
-  const opened = bare.match(/(?:^|[\s;])(?:if|for|while|until|case)\s|\{\s*$|\(\s*$/g)?.length ?? 0;
-  const closed = bare.match(/(?:^|[\s;])(?:fi|done|esac)\b|^\s*\}|^\s*\)/g)?.length ?? 0;
+  const code = text.replace(/"(?:[^"\\]|\\.)*"|'[^']*'|#.*$/g, '');
+  const opened = code.match(/(?:^|[\s;])(?:if|for|while|until|case)\s|\{\s*$|\(\s*$/g)?.length ?? 0;
+  const closed = code.match(/(?:^|[\s;])(?:fi|done|esac)\b|^\s*\}|^\s*\)/g)?.length ?? 0;
   return Math.max(0, depth + opened - closed);
 }
 
-/** Whether the script itself, not one of its functions, reads what it was called with, and has nothing in its place. */
+/** Whether the script reads a positional argument that has no default, outside its functions. */
 export function readsArguments(source: string): boolean {
-  const own = source
+  const topLevel = source
     .replace(/^(?:function\s+)?[\w-]+\s*(?:\(\)\s*)?\{(?:[^\S\n]*\n[\s\S]*?^\}|.*\}[^\S\n]*$)/gm, '')
     .replace(/(?:^|\s)#.*$/gm, '');
-  return /\$[1-9]|\$\{[1-9](?:\}|:?\?)/.test(own);
+  return /\$[1-9]|\$\{[1-9](?:\}|:?\?)/.test(topLevel);
 }
 
 export function readScript(file: string, source: string): Runbook {
   const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
-  const stretches: Stretch[] = [];
-  let current: Stretch = { lines: [], words: [], hasDone: false };
-  const stepFunctions = stepFunctionsIn(source);
-  /** What stands within such a function stands on the first level. */
-  let isStep = false;
+  const sections: Section[] = [];
+  let current: Section = { lines: [], words: [], hasDone: false };
+  const stepFunctions = findStepFunctions(source);
+  /** True inside a step function, whose body counts as top-level code. */
+  let isInStepFunction = false;
   let depth = 0;
   let wasBlank = false;
-  const begin = () => {
-    if (current.lines.length > 0) stretches.push(current);
+  const startSection = () => {
+    if (current.lines.length > 0) sections.push(current);
     current = { lines: [], words: [], hasDone: false };
   };
   for (const each of lines) {
     const { text, line } = each;
-    const told = toldIn(text);
-    const remark = REMARK.exec(text)?.[1];
-    const level = isStep ? depth - 1 : depth;
+    const message = toldIn(text);
+    const comment = COMMENT.exec(text)?.[1];
+    const level = isInStepFunction ? depth - 1 : depth;
     if (
       current.hasDone &&
       level === 0 &&
-      (remark !== undefined || (told !== null && (wasBlank || /^\W*(?:step\s*)?\d/i.test(told))))
+      (comment !== undefined || (message !== null && (wasBlank || /^\W*(?:step\s*)?\d/i.test(message))))
     )
-      begin();
-    if (depth === 0 && wasBlank && IS_DEFINED.test(text)) {
-      begin();
-      isStep = stepFunctions.has(definedIn(text));
+      startSection();
+    if (depth === 0 && wasBlank && FUNCTION_DEFINITION.test(text)) {
+      startSection();
+      isInStepFunction = stepFunctions.has(functionNameOf(text));
     }
     current.lines.push(each);
-    if (!current.hasDone) current.words.push(...sentencesIn(told ?? remark ?? '', line));
-    if (isDeed(text)) current.hasDone = true;
+    if (!current.hasDone) current.words.push(...sentencesIn(message ?? comment ?? '', line));
+    if (isRealCommand(text)) current.hasDone = true;
     depth = depthAfter(text, depth);
     wasBlank = text.trim() === '';
   }
-  begin();
-  const steps = stretches
+  startSection();
+  const steps = sections
     .filter(({ hasDone }) => hasDone)
-    .map(({ lines: own, words }, index): Step => {
-      const code = own.filter(({ text }) => !/^\s*(?:#|$)/.test(text));
-      const isDefinition = IS_DEFINED.test(code[0]?.text ?? '');
-      const isPart = isDefinition && stepFunctions.has(definedIn(code[0]!.text));
-      const first = (isPart ? code[1] : code[0]) ?? own[0]!;
+    .map(({ lines: sectionLines, words }, index): Step => {
+      const code = sectionLines.filter(({ text }) => !/^\s*(?:#|$)/.test(text));
+      const isDefinition = FUNCTION_DEFINITION.test(code[0]?.text ?? '');
+      const isStepFunction = isDefinition && stepFunctions.has(functionNameOf(code[0]!.text));
+      const first = (isStepFunction ? code[1] : code[0]) ?? sectionLines[0]!;
       return {
         n: index + 1,
         line: first.line,
-        lines: own,
+        lines: sectionLines,
         before: words,
         after: [],
-        shown: [],
-        skipped: isDefinition && !isPart ? 'it only defines what others call' : null,
+        sampleOutput: [],
+        skipReason: isDefinition && !isStepFunction ? 'it only defines what others call' : null,
         title: words[0]?.text ?? '',
       };
     });

@@ -1,36 +1,37 @@
-/** A document that tells people what to type, as a sequence of steps with the words around them. */
+/** Types of a parsed runbook (steps, surrounding sentences and checklist), and the sentence splitter. */
 
-/** A sentence of the document, as it is written; code in it stands between backticks. */
+/** A sentence of the runbook as written, with inline code still in backticks. */
 export interface Sentence {
   readonly text: string;
   readonly line: number;
-  /** It stands between two steps, and may speak of either. */
+  /** Set if the sentence is between two steps and may refer to either. */
   readonly isShared?: true;
 }
 
-/** A line that is typed, and where it stands in the document. */
+/** A command line and its line number in the runbook. */
 export interface TypedLine {
   readonly text: string;
   readonly line: number;
 }
 
 export interface Step {
+  /** Step number, starting at 1. */
   readonly n: number;
-  /** Its first line, counted from 1. */
+  /** Number of the step's first line in the runbook, starting at 1. */
   readonly line: number;
   readonly lines: readonly TypedLine[];
-  /** What is said before it, and behind it. */
+  /** The sentences before and after the step. */
   readonly before: readonly Sentence[];
   readonly after: readonly Sentence[];
-  /** What the document shows as the answer. */
-  readonly shown: readonly string[];
-  /** Why there is nothing to type; null: there is. */
-  readonly skipped: string | null;
-  /** The heading that it stands under. */
+  /** Lines of the sample output that the runbook shows for the step. */
+  readonly sampleOutput: readonly string[];
+  /** Why the step cannot be run. Null if it can. */
+  readonly skipReason: string | null;
+  /** The heading above the step; in a script, its first comment or printed message. */
   readonly title: string;
 }
 
-/** `- [ ] Failover test passed (<10s)` */
+/** A task list item, such as `- [ ] Failover test passed (<10s)`. */
 export interface ChecklistItem {
   readonly text: string;
   readonly line: number;
@@ -42,24 +43,27 @@ export interface Runbook {
   readonly text: string;
   readonly steps: readonly Step[];
   readonly checklist: readonly ChecklistItem[];
-  /** Sentences that are not about a step. */
+  /** Sentences that belong to no step. */
   readonly prose: readonly Sentence[];
-  /** Functions of a script whose lines are steps. */
+  /** Names of the script's functions whose bodies count as steps. */
   readonly stepFunctions: ReadonlySet<string>;
 }
 
-/** A text → its sentences. Dots in code, numbers and addresses end nothing. */
+/**
+ * Splits a text that starts at `line` into sentences. Dots in code, numbers and addresses do not end a
+ * sentence.
+ */
 export function sentencesIn(text: string, line: number): Sentence[] {
   const ends = [
     ...text.matchAll(/`[^`]*`|(?<!(?:^|\n)\W*\d{1,2})[.!?]+[)*_"'»]*(?=\s|$)|\n\s*[-*] /g),
   ].filter(([end]) => !end.startsWith('`'));
-  const cuts = [
+  const offsets = [
     0,
     ...ends.map((end) => end.index + (end[0].startsWith('\n') ? 0 : end[0].length)),
     text.length,
   ];
-  return cuts.slice(1).flatMap((to, index) => {
-    const from = cuts[index]!;
+  return offsets.slice(1).flatMap((to, index) => {
+    const from = offsets[index]!;
     const part = text.slice(from, to);
     const plain = part.replace(/\s+/g, ' ').trim();
     const startsAt = from + part.search(/\S|$/);

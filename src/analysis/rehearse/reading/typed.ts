@@ -1,21 +1,23 @@
-/** A block of a document → the lines that a person types into a shell, without prompts and outputs. */
+/**
+ * Extracts the shell commands from a runbook's code block, separating them from prompts and sample output.
+ */
 
 import type { TypedLine } from './step.ts';
 import { firstWord, isCommand, isRedisCommand, isShellStart } from './words.ts';
 
 export interface Typed {
   readonly lines: readonly TypedLine[];
-  /** What stands in the block as the answer. */
-  readonly shown: readonly string[];
-  readonly skipped: string | null;
+  /** Lines of the block that are sample output. */
+  readonly sampleOutput: readonly string[];
+  readonly skipReason: string | null;
 }
 
 const SHELL_PROMPT = /^\s*(?:\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*)?[$%❯➜]\s+(?=\S)/;
 const ROOT_PROMPT = /^\s*\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*#\s+(?=\S)/;
-/** `127.0.0.1:26379> ` */
+/** Matches a redis-cli prompt such as `127.0.0.1:26379> `. */
 const REDIS_PROMPT = /^\s*(?:[\w.-]+:\d+(?:\[\d+\])?|redis|valkey|not connected)>\s*/;
 
-/** What a reader has to put in. */
+/** Matches a placeholder that the reader must fill in, such as `<host>` or `YOUR_PASSWORD`. */
 const PLACEHOLDER =
   /<(?!<)[a-zA-Z][\w .:/|-]*[\w]>|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_](?:password|host|ip|server|domain)\b|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|\[(?:service|container|node|host|pod)(?:[ _-](?:name|id))?\]/;
 
@@ -28,7 +30,7 @@ export function placeholderIn(text: string): string | null {
 
 const HEREDOC = /<<-?\s*(['"]?)(\w+)\1/;
 
-/** Calls of redis-cli, or of a shell in a container, that wait for what is typed next. */
+/** Commands that open an interactive session: redis-cli without a command, and a shell in a container. */
 const OPENS_REDIS =
   /(?:^|\s)(?:redis|valkey)-cli(?:\s+(?:-[hpanu]\s*\S+|--user \S+|--pass \S+|--?[a-z][\w-]*))*\s*$/;
 const OPENS_SHELL =
@@ -44,56 +46,62 @@ export function opensSession(line: string): Session | null {
   return OPENS_SHELL.test(bare) ? { opener: bare, kind: 'shell' } : null;
 }
 
-const END = 'WHAT_IS_TYPED';
+const HEREDOC_END = 'WHAT_IS_TYPED';
 
-/** The lines as one call of a shell, with what is typed into the program as its input. Nobody types remarks into Redis. */
-function asInput({ opener, kind }: Session, typed: readonly TypedLine[], line: number): TypedLine[] {
-  const isRemark = ({ text }: TypedLine) => kind === 'redis' && text.startsWith('#');
-  const said = typed.filter((each) => !isRemark(each));
+/**
+ * Rewrites an interactive session as one command that reads the input lines from a here-document. In a
+ * redis-cli session, comment lines are moved after the here-document, because redis-cli would run them.
+ */
+function toHeredoc({ opener, kind }: Session, inputLines: readonly TypedLine[], line: number): TypedLine[] {
+  const isComment = ({ text }: TypedLine) => kind === 'redis' && text.startsWith('#');
+  const commands = inputLines.filter((each) => !isComment(each));
   return [
-    { text: `TYPED=1 ${opener} <<'${END}'`, line },
-    ...(said.length === 0 ? [{ text: '', line }] : said),
-    { text: END, line: typed.at(-1)?.line ?? line },
-    ...typed.filter(isRemark),
+    { text: `TYPED=1 ${opener} <<'${HEREDOC_END}'`, line },
+    ...(commands.length === 0 ? [{ text: '', line }] : commands),
+    { text: HEREDOC_END, line: inputLines.at(-1)?.line ?? line },
+    ...inputLines.filter(isComment),
   ];
 }
 
-function withoutPrompts(lines: readonly TypedLine[], prompt: RegExp): Pick<Typed, 'lines' | 'shown'> {
-  const typed: TypedLine[] = [];
-  const shown: string[] = [];
-  let isOpen = false;
-  let ending: string | null = null;
+function withoutPrompts(lines: readonly TypedLine[], prompt: RegExp): Pick<Typed, 'lines' | 'sampleOutput'> {
+  const commands: TypedLine[] = [];
+  const sampleOutput: string[] = [];
+  let isContinued = false;
+  let heredocEnd: string | null = null;
   for (const { text, line } of lines) {
-    if (ending !== null || isOpen) {
-      const rest = ending === null ? text.replace(/^\s*>\s?/, '') : text;
-      typed.push({ text: rest, line });
-      if (ending !== null && text.trim() === ending) ending = null;
-      isOpen = ending === null && rest.endsWith('\\');
+    if (heredocEnd !== null || isContinued) {
+      const rest = heredocEnd === null ? text.replace(/^\s*>\s?/, '') : text;
+      commands.push({ text: rest, line });
+      if (heredocEnd !== null && text.trim() === heredocEnd) heredocEnd = null;
+      isContinued = heredocEnd === null && rest.endsWith('\\');
     } else if (prompt.test(text)) {
       const rest = text.replace(prompt, '');
-      typed.push({ text: rest, line });
-      isOpen = rest.endsWith('\\');
-      ending = HEREDOC.exec(rest)?.[2] ?? null;
-    } else if (REDIS_PROMPT.test(text)) typed.push({ text, line });
-    else if (text.trim().startsWith('#')) typed.push({ text, line });
-    else shown.push(text);
+      commands.push({ text: rest, line });
+      isContinued = rest.endsWith('\\');
+      heredocEnd = HEREDOC.exec(rest)?.[2] ?? null;
+    } else if (REDIS_PROMPT.test(text)) commands.push({ text, line });
+    else if (text.trim().startsWith('#')) commands.push({ text, line });
+    else sampleOutput.push(text);
   }
-  return { lines: typed, shown };
+  return { lines: commands, sampleOutput };
 }
 
-/** What is typed into programs goes to them; the last of them may still be open when the block ends. */
-function withSessions(
+/**
+ * Passes the lines typed in interactive sessions to their programs. The last session may stay open after the
+ * block.
+ */
+function foldSessions(
   lines: readonly TypedLine[],
   open: Session | null,
-): { lines: TypedLine[]; shown: string[]; open: Session | null } {
+): { lines: TypedLine[]; sampleOutput: string[]; open: Session | null } {
   const result: TypedLine[] = [];
-  const shown: string[] = [];
+  const sampleOutput: string[] = [];
   let session = open;
-  let typed: TypedLine[] = [];
+  let inputLines: TypedLine[] = [];
   let openedAt = lines[0]?.line ?? 1;
   const close = () => {
-    if (session !== null && typed.length > 0) result.push(...asInput(session, typed, openedAt));
-    typed = [];
+    if (session !== null && inputLines.length > 0) result.push(...toHeredoc(session, inputLines, openedAt));
+    inputLines = [];
   };
   const hasPrompts = lines.some(({ text }) => REDIS_PROMPT.test(text));
   for (const each of lines) {
@@ -105,20 +113,20 @@ function withSessions(
         session = null;
         continue;
       }
-      const isForIt =
+      const isSessionInput =
         session.kind === 'shell'
           ? !/^docker\b/.test(bare)
           : isPrompted || (!hasPrompts && isRedisCommand(bare));
-      if (isForIt || bare === '' || bare.startsWith('#')) {
+      if (isSessionInput || bare === '' || bare.startsWith('#')) {
         if (bare !== '')
-          typed.push({
+          inputLines.push({
             text: session.kind === 'redis' ? bare.replace(/\s+#\s.*$/, '') : bare,
             line: each.line,
           });
         continue;
       }
       if (hasPrompts && !isShellStart(bare)) {
-        shown.push(each.text);
+        sampleOutput.push(each.text);
         continue;
       }
       close();
@@ -128,67 +136,82 @@ function withSessions(
     if (opened !== null) {
       session = opened;
       openedAt = each.line;
-      // Without anything to type, it says hello.
+      // A session opened on the last line is run once with empty input.
       const isLast = each === lines.at(-1);
-      if (isLast) result.push(...asInput(opened, [], each.line));
+      if (isLast) result.push(...toHeredoc(opened, [], each.line));
     } else if (isPrompted) {
       session = { opener: openerFor(each.text, bare), kind: 'redis' };
       openedAt = each.line;
-      typed = [{ text: bare, line: each.line }];
+      inputLines = [{ text: bare, line: each.line }];
     } else result.push(each);
   }
   close();
-  return { lines: result, shown, open: session };
+  return { lines: result, sampleOutput, open: session };
 }
 
-/** Who types SENTINEL ... is at a Sentinel, wherever that runs. */
+/**
+ * Chooses the pseudo-command that opens a session for a bare Redis command. A Sentinel is chosen if the
+ * prompt's port starts with 26 or, without a port, for a `SENTINEL` command; otherwise the master.
+ */
 export function openerFor(prompt: string, command: string): string {
   const port = /:(\d+)(?:\[\d+\])?>/.exec(prompt)?.[1];
   const isSentinel = port === undefined ? /^sentinel\b/i.test(command) : port.startsWith('26');
   return isSentinel ? 'at-a-sentinel' : 'at-the-master';
 }
 
-/** Commands that a document makes itself: functions and aliases. */
+/** Returns the names of the functions and aliases that the lines define. */
 export function definedIn(lines: readonly TypedLine[]): string[] {
   return lines.flatMap(({ text }) => {
-    const [, named, called, alias] =
+    const [, keywordName, functionName, alias] =
       /^\s*(?:function\s+([\w-]+)|([\w-]+)\s*\(\)|alias\s+([\w-]+)=)/.exec(text) ?? [];
-    return named ?? called ?? alias ?? [];
+    return keywordName ?? functionName ?? alias ?? [];
   });
 }
 
-/** `open`: the program that the block before this one has left waiting; `own`: commands of the document's own. */
+/**
+ * Parses a code block. `open` is the interactive session that the previous block left open; `definedCommands`
+ * holds the functions and aliases that the runbook has defined so far.
+ */
 export function typedIn(
   text: string,
   firstLine: number,
   language: string,
   open: Session | null,
-  own: ReadonlySet<string>,
+  definedCommands: ReadonlySet<string>,
 ): Typed & { readonly open: Session | null } {
   const all = text.split('\n').map((each, index) => ({ text: each, line: firstLine + index }));
   const prompt = [SHELL_PROMPT, ROOT_PROMPT].find((each) => all.some((line) => each.test(line.text)));
-  const { lines, shown } = prompt === undefined ? { lines: all, shown: [] } : withoutPrompts(all, prompt);
-  const skip = (skipped: string) => ({ lines: [], shown: [], skipped, open });
-  const said = lines.map((each) => each.text.trim()).filter((each) => each !== '' && !each.startsWith('#'));
-  if (said.length === 0) return skip('there is nothing to type');
-  const placeholder = placeholderIn(said.join('\n'));
+  const { lines, sampleOutput } =
+    prompt === undefined ? { lines: all, sampleOutput: [] } : withoutPrompts(all, prompt);
+  const skip = (skipReason: string) => ({ lines: [], sampleOutput: [], skipReason, open });
+  const commands = lines
+    .map((each) => each.text.trim())
+    .filter((each) => each !== '' && !each.startsWith('#'));
+  if (commands.length === 0) return skip('there is nothing to type');
+  const placeholder = placeholderIn(commands.join('\n'));
   if (placeholder !== null) return skip(`a reader has to put something in for ${placeholder}`);
-  const isRedisOnly = said.every((each) => REDIS_PROMPT.test(each) || isRedisCommand(each));
-  const isShell = prompt !== undefined || said.some((each) => isCommand(each) || own.has(firstWord(each)));
+  const isRedisOnly = commands.every((each) => REDIS_PROMPT.test(each) || isRedisCommand(each));
+  const isShell =
+    prompt !== undefined || commands.some((each) => isCommand(each) || definedCommands.has(firstWord(each)));
   if (!isShell && !isRedisOnly && open === null) {
     return skip(language === '' ? 'it is no command' : 'nothing of it is a command that concerns Redis');
   }
   const session =
-    isRedisOnly && open === null && !REDIS_PROMPT.test(said[0]!)
-      ? { opener: openerFor('', said[0]!), kind: 'redis' as const }
+    isRedisOnly && open === null && !REDIS_PROMPT.test(commands[0]!)
+      ? { opener: openerFor('', commands[0]!), kind: 'redis' as const }
       : open;
   const {
-    lines: typed,
-    shown: between,
-    open: left,
-  } = withSessions(
+    lines: commandLines,
+    sampleOutput: sessionOutput,
+    open: stillOpen,
+  } = foldSessions(
     lines,
-    isRedisOnly || (open?.kind === 'shell' && !/^(?:sudo )?docker/.test(said[0]!)) ? session : null,
+    isRedisOnly || (open?.kind === 'shell' && !/^(?:sudo )?docker/.test(commands[0]!)) ? session : null,
   );
-  return { lines: typed, shown: [...shown, ...between], skipped: null, open: left };
+  return {
+    lines: commandLines,
+    sampleOutput: [...sampleOutput, ...sessionOutput],
+    skipReason: null,
+    open: stillOpen,
+  };
 }

@@ -1,8 +1,8 @@
-/** What the first word of a line tells. */
+/** Decides from a line's first word whether the line is a shell command or a Redis command. */
 import { parseRequest } from '../../../../models/parseRequest.ts';
 
-/** Programs that have to do with the cluster, and what shells know themselves. */
-const COMMANDS = new Set(
+/** Known programs, shell built-ins and shell keywords. */
+const SHELL_COMMANDS = new Set(
   `docker docker-compose podman podman-compose kubectl helm redis-cli valkey-cli redis-server redis-sentinel valkey-server systemctl service
   sudo alias shopt cd cp mv rm mkdir touch ln ls cat echo printf sed awk grep egrep head tail cut tr sort uniq wc tee xargs find chmod chown tar gzip gunzip
   sleep watch while until for if case export set source . test [ [[ time timeout ping nc telnet curl wget ssh scp rsync diff date exit true false
@@ -17,27 +17,27 @@ export function firstWord(line: string): string {
   return /^[^\s;|&()]+/.exec(bare)?.[0] ?? '';
 }
 
-/** Whether a shell would find something to do in this line. */
+/** Whether the line looks like a shell command, a variable assignment or a function definition. */
 export function isCommand(line: string): boolean {
   const word = firstWord(line);
-  if (COMMANDS.has(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word)) return true;
+  if (SHELL_COMMANDS.has(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word)) return true;
   return /^[A-Za-z_]\w*=/.test(line.trim()) || /^[A-Za-z_][\w-]*\s*\(\)/.test(line.trim());
 }
 
-/** A line after an open prompt that must be for the shell again. */
+/** Whether the line is a shell command and no Redis command, so that it ends an open redis-cli session. */
 export function isShellStart(line: string): boolean {
   return isCommand(line) && !isRedisCommand(line);
 }
 
-const MORE =
+const EXTRA_REDIS_COMMANDS =
   /^(?:SENTINEL|CLUSTER|MODULE|LATENCY|MEMORY|OBJECT|XADD|XRANGE|ZADD|ZRANGE|HSET|HGETALL|SADD|SMEMBERS|MGET|MSET|TTL|EXPIRE|INCR|SCAN|SELECT|HELLO)$/;
 
-/** `SET a b`, as one types it into redis-cli. */
+/** Whether the line is a Redis command as typed into redis-cli, such as `SET a b`. */
 export function isRedisCommand(line: string): boolean {
   const words = line.trim().split(/\s+/);
   const name = words[0] ?? '';
-  if (!/^[A-Za-z]+$/.test(name) || (COMMANDS.has(name) && name !== 'exit')) return false;
-  if (MORE.test(name.toUpperCase())) return true;
+  if (!/^[A-Za-z]+$/.test(name) || (SHELL_COMMANDS.has(name) && name !== 'exit')) return false;
+  if (EXTRA_REDIS_COMMANDS.test(name.toUpperCase())) return true;
   const { kind } = parseRequest(words);
   return kind !== 'UNKNOWN';
 }

@@ -1,4 +1,4 @@
-/** `docker compose` and `docker-compose`: the same on services. */
+/** Simulates `docker compose` and `docker-compose` on the services of the deployment. */
 
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
@@ -10,66 +10,73 @@ import { startInOrder, untilHealthy } from './startOrder.ts';
 import { columns, templated } from './table.ts';
 import { removeVolume, volumesOf } from './volumes.ts';
 
-type Verb = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
+type Subcommand = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
 
-const NO_SERVICE = (name: string) => failed(`no such service: ${name}`);
+const noSuchService = (name: string) => failed(`no such service: ${name}`);
 
-/** The containers of these services, or of all; `missing`: a service that the project does not have. */
-function boxesOf(
+/**
+ * Selects the containers of the named services, or all if `names` is empty. `missing` is the first unknown
+ * service.
+ */
+function selectContainers(
   names: readonly string[],
   { site }: DockerHost,
-): { boxes: readonly RunningContainer[]; missing?: string } {
-  const missing = names.find((name) => !site.boxes.some(({ service }) => service.name === name));
-  if (missing !== undefined) return { boxes: [], missing };
-  return { boxes: site.boxes.filter(({ service }) => names.length === 0 || names.includes(service.name)) };
+): { containers: readonly RunningContainer[]; missing?: string } {
+  const missing = names.find((name) => !site.containers.some(({ service }) => service.name === name));
+  if (missing !== undefined) return { containers: [], missing };
+  return {
+    containers: site.containers.filter(({ service }) => names.length === 0 || names.includes(service.name)),
+  };
 }
 
-/** Does something to the containers that are there. Compose tells what it does on its error output. */
+/**
+ * Applies an action to the services' existing containers and reports the progress on stderr, as Compose does.
+ */
 function each(
   names: readonly string[],
   host: DockerHost,
-  past: string,
-  act: (boxes: readonly RunningContainer[]) => void,
+  statusText: string,
+  action: (containers: readonly RunningContainer[]) => void,
 ): Answer {
-  const { boxes, missing } = boxesOf(names, host);
-  if (missing !== undefined) return NO_SERVICE(missing);
-  const there = boxes.filter(({ isRemoved }) => !isRemoved);
-  act(there);
+  const { containers, missing } = selectContainers(names, host);
+  if (missing !== undefined) return noSuchService(missing);
+  const existing = containers.filter(({ isRemoved }) => !isRemoved);
+  action(existing);
   return {
     stdout: '',
-    stderr: there.map(({ name }) => ` Container ${name}  ${past}\n`).join(''),
+    stderr: existing.map(({ name }) => ` Container ${name}  ${statusText}\n`).join(''),
     exitCode: 0,
   };
 }
 
-const EXEC = 'e env u user w workdir index detach-keys';
+const EXEC_VALUE_OPTIONS = 'e env u user w workdir index detach-keys';
 
-const exec: Verb = ({ args, stdin, isShown, isTyped }, host) => {
-  const options = readOptions(args, EXEC);
-  const [name = '', ...words] = options.rest;
-  const tty = isShown && !has(options, 'T', 'no-TTY', 'no-tty');
-  const { boxes, missing } = boxesOf([name], host);
-  if (missing !== undefined || !boxes.some((box) => host.site.isRunning(box))) {
+const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
+  const options = readOptions(args, EXEC_VALUE_OPTIONS);
+  const [name = '', ...command] = options.rest;
+  const tty = isStdoutTty && !has(options, 'T', 'no-TTY', 'no-tty');
+  const { containers, missing } = selectContainers([name], host);
+  if (missing !== undefined || !containers.some((container) => host.site.isRunning(container))) {
     return failed(`service "${name}" is not running`);
   }
   const index = Number(optionOf(options, 'index') ?? 0);
-  const box =
+  const container =
     index === 0
-      ? boxes.find((each) => host.site.isRunning(each))
-      : boxes.find((each) => each.index === index);
-  if (box === undefined || box.isRemoved)
+      ? containers.find((each) => host.site.isRunning(each))
+      : containers.find((each) => each.index === index);
+  if (container === undefined || container.isRemoved)
     return failed(`service "${name}" is not running container #${index}`);
-  if (tty && !isTyped) return failed('the input device is not a TTY');
-  return host.containers.runIn(box, words, {
+  if (tty && !isStdinTty) return failed('the input device is not a TTY');
+  return host.containerShells.runIn(container, command, {
     stdin,
     tty,
-    isShown: tty,
+    isStdoutTty: tty,
     isDetached: has(options, 'd', 'detach'),
     env: variablesIn(options),
   });
 };
 
-const up: Verb = async ({ args }, host) => {
+const up: Subcommand = async ({ args }, host) => {
   const options = readOptions(
     args,
     'scale t timeout wait-timeout pull exit-code-from attach no-attach',
@@ -78,63 +85,68 @@ const up: Verb = async ({ args }, host) => {
   const scales = new Map(
     options.all.filter(([name]) => name === 'scale').map(([, value]) => value.split('=') as [string, string]),
   );
-  const { boxes, missing } = boxesOf(options.rest, host);
-  if (missing !== undefined) return NO_SERVICE(missing);
-  const asked = new Set(options.rest);
-  const wanted = boxes.filter((box) => asked.has(box.service.name) || host.isActive(box.service));
+  const { containers, missing } = selectContainers(options.rest, host);
+  if (missing !== undefined) return noSuchService(missing);
+  const requested = new Set(options.rest);
+  const wanted = containers.filter(
+    (container) => requested.has(container.service.name) || host.isActive(container.service),
+  );
   const needed = new Set(wanted.flatMap(({ service }) => service.dependsOn));
-  const all = host.site.boxes.filter((box) => wanted.includes(box) || needed.has(box.service.name));
+  const all = host.site.containers.filter(
+    (container) => wanted.includes(container) || needed.has(container.service.name),
+  );
   const kept = all.filter(({ service, index }) => index <= Number(scales.get(service.name) ?? service.count));
-  const surplus = all.filter((box) => !kept.includes(box));
+  const surplus = all.filter((container) => !kept.includes(container));
   if (surplus.length > 0) host.remove(surplus.filter(({ isRemoved }) => !isRemoved));
-  const isNew = has(options, 'force-recreate', 'V', 'renew-anon-volumes');
-  if (isNew) host.remove(kept.filter(({ isRemoved }) => !isRemoved));
-  const started = kept.filter((box) => !host.site.isRunning(box));
-  const longestS = optionOf(options, 'wait-timeout');
-  const wrong =
+  const shouldRecreate = has(options, 'force-recreate', 'V', 'renew-anon-volumes');
+  if (shouldRecreate) host.remove(kept.filter(({ isRemoved }) => !isRemoved));
+  const started = kept.filter((container) => !host.site.isRunning(container));
+  const timeoutS = optionOf(options, 'wait-timeout');
+  const error =
     (await startInOrder(started, host)) ??
     (has(options, 'wait')
-      ? await untilHealthy(kept, host, longestS === undefined ? undefined : 1000 * Number(longestS))
+      ? await untilHealthy(kept, host, timeoutS === undefined ? undefined : 1000 * Number(timeoutS))
       : null);
   const lines = kept.map(
-    (box) => ` Container ${box.name}  ${started.includes(box) ? 'Started' : 'Running'}\n`,
+    (container) => ` Container ${container.name}  ${started.includes(container) ? 'Started' : 'Running'}\n`,
   );
-  return wrong === null
+  return error === null
     ? { stdout: '', stderr: lines.join(''), exitCode: 0 }
-    : { stdout: '', stderr: `${lines.join('')}${wrong}\n`, exitCode: 1 };
+    : { stdout: '', stderr: `${lines.join('')}${error}\n`, exitCode: 1 };
 };
 
-const down: Verb = ({ args }, host) => {
+const down: Subcommand = ({ args }, host) => {
   const options = readOptions(args, 't timeout rmi', true);
-  const boxes = host.site.boxes.filter(({ isRemoved }) => !isRemoved);
-  host.remove(boxes);
+  const containers = host.site.containers.filter(({ isRemoved }) => !isRemoved);
+  host.remove(containers);
   if (has(options, 'v', 'volumes')) for (const name of volumesOf(host)) removeVolume(host, name);
   return {
     stdout: '',
-    stderr: boxes.map(({ name }) => ` Container ${name}  Removed\n`).join(''),
+    stderr: containers.map(({ name }) => ` Container ${name}  Removed\n`).join(''),
     exitCode: 0,
   };
 };
 
-const ps: Verb = async ({ args }, host) => {
+const ps: Subcommand = async ({ args }, host) => {
   await host.health.look();
   const options = readOptions(args, 'filter format status', true);
-  const { boxes, missing } = boxesOf(options.rest, host);
-  if (missing !== undefined) return NO_SERVICE(missing);
-  const shown = boxes.filter(
-    (box) => !box.isRemoved && (has(options, 'a', 'all') || stateOf(box, host) !== 'exited'),
+  const { containers, missing } = selectContainers(options.rest, host);
+  if (missing !== undefined) return noSuchService(missing);
+  const listed = containers.filter(
+    (container) =>
+      !container.isRemoved && (has(options, 'a', 'all') || stateOf(container, host) !== 'exited'),
   );
-  if (has(options, 'q', 'quiet')) return printed(shown.map(({ id }) => `${id}\n`).join(''));
-  if (has(options, 'services')) return printed(shown.map(({ service }) => `${service.name}\n`).join(''));
+  if (has(options, 'q', 'quiet')) return printed(listed.map(({ id }) => `${id}\n`).join(''));
+  if (has(options, 'services')) return printed(listed.map(({ service }) => `${service.name}\n`).join(''));
   const format = optionOf(options, 'format');
-  const rows = shown.map((box) => ({
-    Name: box.name,
-    Names: box.name,
-    Image: box.service.image,
-    Service: box.service.name,
-    Status: statusOf(box, host),
-    State: stateOf(box, host),
-    Health: host.health.statusOf(box) ?? '',
+  const rows = listed.map((container) => ({
+    Name: container.name,
+    Names: container.name,
+    Image: container.service.image,
+    Service: container.service.name,
+    Status: statusOf(container, host),
+    State: stateOf(container, host),
+    Health: host.health.statusOf(container) ?? '',
   }));
   if (format === 'json') return printed(rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
   if (format !== undefined && format !== 'table') return printed(templated(format, rows));
@@ -146,95 +158,97 @@ const ps: Verb = async ({ args }, host) => {
   );
 };
 
-const run: Verb = ({ args, stdin, isShown, isTyped, cwd }, host) => {
-  const options = readOptions(args, `${EXEC} name entrypoint v volume p publish l label`);
+const run: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty, cwd }, host) => {
+  const options = readOptions(args, `${EXEC_VALUE_OPTIONS} name entrypoint v volume p publish l label`);
   const [name = '', ...command] = options.rest;
-  const { boxes, missing } = boxesOf([name], host);
-  const [box] = boxes;
-  if (missing !== undefined || box === undefined) return NO_SERVICE(name);
-  const tty = isShown && !has(options, 'T', 'no-TTY', 'no-tty');
-  if (tty && !isTyped) return failed('the input device is not a TTY');
-  const entry = optionOf(options, 'entrypoint')?.split(' ') ?? box.service.entrypoint?.words ?? [];
-  const own = command.length > 0 ? command : (box.service.command?.words ?? []);
-  return host.containers.runBeside(box, [...entry, ...own], {
+  const { containers, missing } = selectContainers([name], host);
+  const [container] = containers;
+  if (missing !== undefined || container === undefined) return noSuchService(name);
+  const tty = isStdoutTty && !has(options, 'T', 'no-TTY', 'no-tty');
+  if (tty && !isStdinTty) return failed('the input device is not a TTY');
+  const entrypoint = optionOf(options, 'entrypoint')?.split(' ') ?? container.service.entrypoint?.words ?? [];
+  const runCommand = command.length > 0 ? command : (container.service.command?.words ?? []);
+  return host.containerShells.runBeside(container, [...entrypoint, ...runCommand], {
     stdin,
     tty,
-    isShown: tty,
+    isStdoutTty: tty,
     env: variablesIn(options),
     cwd,
   });
 };
 
-const nothing: Verb = () => printed();
+const noop: Subcommand = () => printed();
 
-const byNames =
+const serviceCommand =
   (
-    past: string,
-    act: (boxes: readonly RunningContainer[], host: DockerHost, graceMs: number | null) => void,
-  ): Verb =>
+    statusText: string,
+    action: (containers: readonly RunningContainer[], host: DockerHost, graceMs: number | null) => void,
+  ): Subcommand =>
   ({ args }, host) => {
     const options = readOptions(args, 't timeout s signal', true);
     const graceS = optionOf(options, 't', 'timeout');
-    return each(options.rest, host, past, (boxes) =>
-      act(boxes, host, graceS === undefined ? null : 1000 * Number(graceS)),
+    return each(options.rest, host, statusText, (containers) =>
+      action(containers, host, graceS === undefined ? null : 1000 * Number(graceS)),
     );
   };
 
-const VERBS: Readonly<Record<string, Verb>> = {
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   exec,
   up,
   down,
   ps,
   run,
-  stop: byNames('Stopped', (boxes, { site }, graceMs) => site.stop(boxes, graceMs)),
+  stop: serviceCommand('Stopped', (containers, { site }, graceMs) => site.stop(containers, graceMs)),
   start: ({ args }, host) => {
-    const { boxes, missing } = boxesOf(args, host);
-    if (missing !== undefined) return NO_SERVICE(missing);
-    const gone = args.find((name) => boxes.every((box) => box.service.name !== name || box.isRemoved));
-    if (gone !== undefined) return failed(`service "${gone}" has no container to start`);
-    return each(args, host, 'Started', (there) => host.site.start(there));
+    const { containers, missing } = selectContainers(args, host);
+    if (missing !== undefined) return noSuchService(missing);
+    const removed = args.find((name) =>
+      containers.every((container) => container.service.name !== name || container.isRemoved),
+    );
+    if (removed !== undefined) return failed(`service "${removed}" has no container to start`);
+    return each(args, host, 'Started', (existing) => host.site.start(existing));
   },
-  restart: byNames('Started', (boxes, { site }, graceMs) => {
-    site.stop(boxes, graceMs);
-    site.start(boxes);
+  restart: serviceCommand('Started', (containers, { site }, graceMs) => {
+    site.stop(containers, graceMs);
+    site.start(containers);
   }),
-  kill: byNames('Killed', (boxes, { site }) => site.kill(boxes)),
-  pause: byNames('Paused', (boxes, { site }) => {
-    for (const box of boxes) site.pause(box);
+  kill: serviceCommand('Killed', (containers, { site }) => site.kill(containers)),
+  pause: serviceCommand('Paused', (containers, { site }) => {
+    for (const container of containers) site.pause(container);
   }),
-  unpause: byNames('Unpaused', (boxes, { site }) => {
-    for (const box of boxes) site.unpause(box);
+  unpause: serviceCommand('Unpaused', (containers, { site }) => {
+    for (const container of containers) site.unpause(container);
   }),
   rm: ({ args }, host) => {
     const options = readOptions(args, '', true);
     const isForced = has(options, 's', 'stop');
-    return each(options.rest, host, 'Removed', (boxes) =>
-      host.remove(boxes.filter((box) => isForced || !host.site.isRunning(box))),
+    return each(options.rest, host, 'Removed', (containers) =>
+      host.remove(containers.filter((container) => isForced || !host.site.isRunning(container))),
     );
   },
   logs: ({ args }, host) => {
     const options = readOptions(args, 'n tail since until index', true);
-    const { boxes, missing } = boxesOf(options.rest, host);
+    const { containers, missing } = selectContainers(options.rest, host);
     return missing === undefined
-      ? logsOf(boxes, options, host, !has(options, 'no-log-prefix'))
-      : NO_SERVICE(missing);
+      ? logsOf(containers, options, host, !has(options, 'no-log-prefix'))
+      : noSuchService(missing);
   },
   scale: ({ args, ...call }, host) =>
-    up({ ...call, args: args.flatMap((word) => (word.includes('=') ? ['--scale', word] : [word])) }, host),
-  create: nothing,
-  build: nothing,
-  pull: nothing,
-  config: nothing,
-  images: nothing,
-  top: nothing,
-  port: nothing,
-  events: nothing,
+    up({ ...call, args: args.flatMap((arg) => (arg.includes('=') ? ['--scale', arg] : [arg])) }, host),
+  create: noop,
+  build: noop,
+  pull: noop,
+  config: noop,
+  images: noop,
+  top: noop,
+  port: noop,
+  events: noop,
   version: () => printed('Docker Compose version v2.29.7\n'),
-  ls: nothing,
+  ls: noop,
 };
 
-/** A file after `-f` that is not there. */
-async function missingFile(
+/** Returns the first `-f` file that does not exist, or null if all exist. */
+async function findMissingFile(
   options: readonly (readonly [string, string])[],
   { fs, cwd }: Call,
 ): Promise<string | null> {
@@ -250,12 +264,12 @@ export async function compose(call: Call, host: DockerHost): Promise<Answer> {
     'f file p project-name profile env-file project-directory ansi parallel progress',
   );
   const [name = '', ...args] = options.rest;
-  const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
-  if (verb === undefined) return failed(`unknown docker command: "compose ${name}"`);
+  const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+  if (subcommand === undefined) return failed(`unknown docker command: "compose ${name}"`);
   if (host.site.project === null) return failed('no configuration file provided: not found');
   for (const [option, value] of options.all) if (option === 'profile') host.activate(value);
   host.site.passCommand();
-  const file = await missingFile(options.all, call);
+  const file = await findMissingFile(options.all, call);
   if (file !== null) return failed(`open ${file}: no such file or directory`);
-  return verb({ ...call, args }, host);
+  return subcommand({ ...call, args }, host);
 }

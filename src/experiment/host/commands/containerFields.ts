@@ -1,11 +1,13 @@
-/** What Docker says of a container: its state, in words and field by field. */
+/**
+ * The state, status text and template fields that `docker ps` and `docker inspect` report for a container.
+ */
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { clockMs } from './tools.ts';
 
-/** `About a minute`, as Docker says it. */
-function spanOf(ms: number): string {
+/** Formats a duration as Docker does, such as `About a minute`. */
+function formatDuration(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 1) return 'Less than a second';
   if (seconds === 1) return '1 second';
@@ -17,27 +19,32 @@ function spanOf(ms: number): string {
   return hours === 1 ? 'About an hour' : `${hours} hours`;
 }
 
-/** One that waits for its next start counts among those that run. */
+/**
+ * Returns Docker's state for a container. A container that waits for a restart is `restarting`, not `exited`.
+ */
 export function stateOf(
-  box: RunningContainer,
+  container: RunningContainer,
   { site }: DockerHost,
 ): 'paused' | 'running' | 'restarting' | 'exited' {
-  if (site.isRunning(box)) return box.isPaused ? 'paused' : 'running';
-  return box.restarts.atMs === null ? 'exited' : 'restarting';
+  if (site.isRunning(container)) return container.isPaused ? 'paused' : 'running';
+  return container.restarts.atMs === null ? 'exited' : 'restarting';
 }
 
-/** `health`: as it was when somebody last looked. */
-export function statusOf(box: RunningContainer, host: DockerHost): string {
+/**
+ * Returns the STATUS column of `docker ps`. The health part is as of the last evaluation of the health
+ * checks.
+ */
+export function statusOf(container: RunningContainer, host: DockerHost): string {
   const { site, health } = host;
-  const sinceEnd = spanOf(site.nowMs - box.endedMs);
-  if (stateOf(box, host) === 'restarting') return `Restarting (${box.exitCode}) ${sinceEnd} ago`;
-  if (!site.isRunning(box)) return `Exited (${box.exitCode}) ${sinceEnd} ago`;
-  const since = spanOf(site.nowMs - box.startedMs);
-  if (box.isPaused) return `Up ${since} (Paused)`;
-  const status = health.statusOf(box);
+  const sinceEnd = formatDuration(site.nowMs - container.endedMs);
+  if (stateOf(container, host) === 'restarting') return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
+  if (!site.isRunning(container)) return `Exited (${container.exitCode}) ${sinceEnd} ago`;
+  const uptime = formatDuration(site.nowMs - container.startedMs);
+  if (container.isPaused) return `Up ${uptime} (Paused)`;
+  const status = health.statusOf(container);
   return status === null
-    ? `Up ${since}`
-    : `Up ${since} (${status === 'starting' ? 'health: ' : ''}${status})`;
+    ? `Up ${uptime}`
+    : `Up ${uptime} (${status === 'starting' ? 'health: ' : ''}${status})`;
 }
 
 function portsOf({ service }: RunningContainer): string {
@@ -47,59 +54,59 @@ function portsOf({ service }: RunningContainer): string {
     .join(', ');
 }
 
-/** What a container's address is now; empty while it does not run. */
-export function addressOf(box: RunningContainer, { site }: DockerHost): string {
-  const [node] = box.nodes;
-  if (!site.isRunning(box)) return '';
-  if (node === undefined) return [...box.place.addresses.values()][0]?.address ?? '';
+/** Returns a container's current IP address. Empty if the container is not running. */
+export function addressOf(container: RunningContainer, { site }: DockerHost): string {
+  const [node] = container.nodes;
+  if (!site.isRunning(container)) return '';
+  if (node === undefined) return [...container.place.addresses.values()][0]?.address ?? '';
   const { world } = site.play.cluster;
   return world.state.machines[processOf(site.play.cluster, node).machine]!.address;
 }
 
-/** None: the container has no health check. */
-function healthFields(box: RunningContainer, { health }: DockerHost): Record<string, string> {
-  const details = health.detailsOf(box);
+/** Returns the `State.Health` fields. Empty if the container has no health check. */
+function healthFields(container: RunningContainer, { health }: DockerHost): Record<string, string> {
+  const details = health.detailsOf(container);
   if (details === null) return {};
-  const each = Object.entries(details).map(([name, value]): [string, string] => [
+  const entries = Object.entries(details).map(([name, value]): [string, string] => [
     `State.Health.${name}`,
     typeof value === 'object' ? JSON.stringify(value) : String(value),
   ]);
-  return { 'State.Health': JSON.stringify(details), ...Object.fromEntries(each) };
+  return { 'State.Health': JSON.stringify(details), ...Object.fromEntries(entries) };
 }
 
-/** As `docker inspect` has it. */
+/** Returns the restart policy in the format of `docker inspect`. */
 export function policyOf({ service: { restart } }: RunningContainer) {
   return { Name: restart.name, MaximumRetryCount: restart.retriesMax };
 }
 
-export function fieldsOf(box: RunningContainer, host: DockerHost): Record<string, string> {
-  const status = stateOf(box, host);
-  const isRunning = host.site.isRunning(box);
-  const { name, retriesMax } = box.service.restart;
+export function fieldsOf(container: RunningContainer, host: DockerHost): Record<string, string> {
+  const status = stateOf(container, host);
+  const isRunning = host.site.isRunning(container);
+  const { name, retriesMax } = container.service.restart;
   return {
-    ID: box.id,
-    Id: box.id,
-    Names: box.name,
-    Name: `/${box.name}`,
-    Image: box.service.image,
-    Status: statusOf(box, host),
+    ID: container.id,
+    Id: container.id,
+    Names: container.name,
+    Name: `/${container.name}`,
+    Image: container.service.image,
+    Status: statusOf(container, host),
     State: status,
-    Ports: portsOf(box),
-    Service: box.service.name,
+    Ports: portsOf(container),
+    Service: container.service.name,
     Command: '"docker-entrypoint.s…"',
     'State.Status': status,
     'State.Running': String(status !== 'exited'),
-    'State.Paused': String(box.isPaused),
-    'State.OOMKilled': String(box.isOutOfMemory),
+    'State.Paused': String(container.isPaused),
+    'State.OOMKilled': String(container.isOutOfMemory),
     'State.Restarting': String(status === 'restarting'),
-    ...healthFields(box, host),
-    'State.ExitCode': String(isRunning ? 0 : box.exitCode),
-    'State.StartedAt': new Date(clockMs(host, box.startedMs)).toISOString(),
-    'Config.Image': box.service.image,
-    'Config.Hostname': box.place.hostname,
-    IPAddress: addressOf(box, host),
-    RestartCount: String(box.restarts.count),
-    'json HostConfig.RestartPolicy': JSON.stringify(policyOf(box)),
+    ...healthFields(container, host),
+    'State.ExitCode': String(isRunning ? 0 : container.exitCode),
+    'State.StartedAt': new Date(clockMs(host, container.startedMs)).toISOString(),
+    'Config.Image': container.service.image,
+    'Config.Hostname': container.place.hostname,
+    IPAddress: addressOf(container, host),
+    RestartCount: String(container.restarts.count),
+    'json HostConfig.RestartPolicy': JSON.stringify(policyOf(container)),
     'HostConfig.RestartPolicy': `{${name} ${retriesMax}}`,
     'HostConfig.RestartPolicy.Name': name,
     'HostConfig.RestartPolicy.MaximumRetryCount': String(retriesMax),

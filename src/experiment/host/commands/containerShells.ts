@@ -1,4 +1,4 @@
-/** The shells of containers, and what is run in them: `docker exec`, `docker run`, `docker compose run`. */
+/** Runs commands in container shells, for `docker exec`, `docker run` and `docker compose run`. */
 import { posix } from 'node:path';
 import type { IFileSystem } from 'just-bash/browser';
 import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/files.ts';
@@ -13,121 +13,127 @@ import { Shell } from '../shell/shell.ts';
 export interface RunOptions {
   readonly stdin: string;
   readonly tty: boolean;
-  readonly isShown: boolean;
+  readonly isStdoutTty: boolean;
   readonly env: Readonly<Record<string, string>>;
   readonly isDetached?: boolean;
 }
 
-interface ImageOptions extends RunOptions {
+interface ImageRunOptions extends RunOptions {
   readonly volumes: readonly string[];
   readonly network: string;
   readonly cwd: string;
 }
 
-/** The host that they stand on. */
-interface Ground {
+/** The parts of the Docker host that container shells need. */
+interface HostContext {
   readonly site: DockerRuntime;
   readonly files: ContainerFiles;
-  /** The same files, as a shell sees them. */
+  /** The host's files as a shell file system. */
   readonly fs: IFileSystem;
-  /** Programs that are not followed. */
-  readonly unfollowed: string[];
-  /** The commands that there are in a container; null: in one that runs beside the deployment, on `network`. */
-  commandsIn(box: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
+  /** Collects the commands that were called but are not simulated. */
+  readonly unsimulated: string[];
+  /** Returns the commands available in a container, or with null in a one-off container on `network`. */
+  commandsIn(container: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
 }
 
-/** The files of a new container: the folders that each has. */
-function ownFiles(mounts: ContainerFiles['mounts']): ContainerFiles {
-  const own: ContainerFiles = { image: new Map(), mounts, written: new Map(), read: new Set() };
-  for (const path of ['/tmp', '/data', '/etc', '/dev']) makeFolder(own, path, true);
-  return own;
+/** Creates the files of a new container, with the standard folders. */
+function createContainerFiles(mounts: ContainerFiles['mounts']): ContainerFiles {
+  const files: ContainerFiles = { image: new Map(), mounts, written: new Map(), read: new Set() };
+  for (const path of ['/tmp', '/data', '/etc', '/dev']) makeFolder(files, path, true);
+  return files;
 }
 
 export class ContainerShells {
-  readonly #ground: Ground;
+  readonly #context: HostContext;
   readonly #shells = new Map<RunningContainer, Shell>();
 
-  constructor(ground: Ground) {
-    this.#ground = ground;
+  constructor(context: HostContext) {
+    this.#context = context;
   }
 
-  #shellOf(box: RunningContainer): Shell {
-    const known = this.#shells.get(box);
-    if (known !== undefined) return known;
-    const shell = this.shellIn(box, this.#ground.commandsIn(box, ''));
-    this.#shells.set(box, shell);
+  #shellOf(container: RunningContainer): Shell {
+    const cached = this.#shells.get(container);
+    if (cached !== undefined) return cached;
+    const shell = this.shellIn(container, this.#context.commandsIn(container, ''));
+    this.#shells.set(container, shell);
     return shell;
   }
 
-  /** A shell in a container, with commands of its own. */
-  shellIn(box: RunningContainer, commands: Readonly<Record<string, Command>>): Shell {
-    const own = ownFiles(box.service.mounts.filter(({ content }) => content !== null));
-    writeFile(own, '/etc/hostname', `${box.place.hostname}\n`);
-    const mounts = mountsOf(box, (volume) => this.#ground.site.volumeName(volume));
-    return this.#inside(own, mounts, commands, box.service.workingFolder, {
-      ...Object.fromEntries([...(box.image?.environment ?? []), ...box.service.environment]),
-      HOSTNAME: box.place.hostname,
+  /** Creates a shell in a container with the given commands. */
+  shellIn(container: RunningContainer, commands: Readonly<Record<string, Command>>): Shell {
+    const files = createContainerFiles(container.service.mounts.filter(({ content }) => content !== null));
+    writeFile(files, '/etc/hostname', `${container.place.hostname}\n`);
+    const mounts = mountsOf(container, (volume) => this.#context.site.volumeName(volume));
+    return this.#createShell(files, mounts, commands, container.service.workingFolder, {
+      ...Object.fromEntries([...(container.image?.environment ?? []), ...container.service.environment]),
+      HOSTNAME: container.place.hostname,
     });
   }
 
-  #inside(
-    own: ContainerFiles,
+  #createShell(
+    files: ContainerFiles,
     mounts: Mounts,
     commands: Readonly<Record<string, Command>>,
     folder: string | null,
     env: Record<string, string>,
   ): Shell {
-    const known = new Set(Object.keys(commands));
+    const commandNames = new Set(Object.keys(commands));
     return new Shell({
-      fs: containerFiles(own, this.#ground.fs, mounts, (name) => known.has(name)),
+      fs: containerFiles(files, this.#context.fs, mounts, (name) => commandNames.has(name)),
       cwd: folder ?? '/data',
       env,
       commands,
     });
   }
 
-  /** `docker exec` */
-  async runIn(box: RunningContainer, words: readonly string[], options: RunOptions): Promise<Answer> {
-    if (box.restarts.atMs !== null)
+  /** Runs a command in a running container, like `docker exec`. */
+  async runIn(container: RunningContainer, command: readonly string[], options: RunOptions): Promise<Answer> {
+    if (container.restarts.atMs !== null)
       return failed(
-        `Error response from daemon: Container ${box.id} is restarting, wait until the container is running`,
+        `Error response from daemon: Container ${container.id} is restarting, wait until the container is running`,
       );
-    if (!this.#ground.site.isRunning(box))
-      return failed(`Error response from daemon: container ${box.id} is not running`);
-    if (box.isPaused)
+    if (!this.#context.site.isRunning(container))
+      return failed(`Error response from daemon: container ${container.id} is not running`);
+    if (container.isPaused)
       return failed(
-        `Error response from daemon: container ${box.name} is paused, unpause the container before exec`,
+        `Error response from daemon: container ${container.name} is paused, unpause the container before exec`,
       );
-    const [name = ''] = words;
-    if (!hasProgram(box.image, name)) {
+    const [name = ''] = command;
+    if (!hasProgram(container.image, name)) {
       return failed(
         `OCI runtime exec failed: exec failed: unable to start container process: exec: "${name}": executable file not found in $PATH: unknown`,
         127,
       );
     }
-    return this.#callIn(this.#shellOf(box), words, options);
+    return this.#runInShell(this.#shellOf(container), command, options);
   }
 
-  async #callIn(shell: Shell, words: readonly string[], { stdin, tty, env }: RunOptions): Promise<Answer> {
-    const [name = '', ...args] = words;
+  async #runInShell(
+    shell: Shell,
+    command: readonly string[],
+    { stdin, tty, env }: RunOptions,
+  ): Promise<Answer> {
+    const [name = '', ...args] = command;
     const isShell = /^(?:\/bin\/)?(?:ba|a|da)?sh$/.test(name);
-    const own = { ...env, ...(tty ? { SIM_TTY: '1' } : { SIM_PIPED: '1' }) };
-    if (isShell && args.length === 0) return stdin === '' ? printed() : shell.call(stdin, '', own);
+    const callEnv = { ...env, ...(tty ? { SIM_TTY: '1' } : { SIM_PIPED: '1' }) };
+    if (isShell && args.length === 0) return stdin === '' ? printed() : shell.call(stdin, '', callEnv);
     const { stdout, ...rest } = await shell.call(
-      words.map(quoted).join(' '),
+      command.map(quoted).join(' '),
       stdin,
-      stdin === '' ? own : { ...own, SIM_FED: '1' },
+      stdin === '' ? callEnv : { ...callEnv, SIM_FED: '1' },
     );
     return { ...rest, stdout: tty ? stdout.replace(/\r?\n/g, '\r\n') : stdout };
   }
 
-  /** `docker run image words` */
-  async runImage(image: string, words: readonly string[], options: ImageOptions): Promise<Answer> {
+  /**
+   * Runs a command in a one-off container, like `docker run`. Starting a server this way is not simulated.
+   */
+  async runImage(image: string, command: readonly string[], options: ImageRunOptions): Promise<Answer> {
     const isServer =
       /redis|valkey/.test(image) &&
-      (words.length === 0 || /^(?:redis|valkey)-(?:server|sentinel)|\.conf$|^--/.test(words[0]!));
-    if (isServer || (options.isDetached === true && words.length === 0)) {
-      this.#ground.unfollowed.push(`docker run ${image}`);
+      (command.length === 0 || /^(?:redis|valkey)-(?:server|sentinel)|\.conf$|^--/.test(command[0]!));
+    if (isServer || (options.isDetached === true && command.length === 0)) {
+      this.#context.unsimulated.push(`docker run ${image}`);
       return printed('0123456789ab\n');
     }
     const mounts = new Map(
@@ -136,35 +142,40 @@ export class ContainerShells {
         const path = /^[./~]/.test(from)
           ? posix.resolve(options.cwd, from)
           : posix.join(VOLUMES, from, '_data');
-        makeFolder(this.#ground.files, path, true);
+        makeFolder(this.#context.files, path, true);
         return [posix.resolve('/', to), path] as const;
       }),
     );
-    return this.#once(mounts, words, options, options.network);
+    return this.#runOneOff(mounts, command, options, options.network);
   }
 
-  /** `docker compose run service words` */
+  /** Runs a command in a one-off container of a service, like `docker compose run`. */
   async runBeside(
-    box: RunningContainer,
-    words: readonly string[],
+    container: RunningContainer,
+    command: readonly string[],
     options: RunOptions & { readonly cwd: string },
   ): Promise<Answer> {
-    const mounts = mountsOf(box, (volume) => this.#ground.site.volumeName(volume));
-    const [network = ''] = box.place.addresses.keys();
-    const env = { ...Object.fromEntries(box.service.environment), ...options.env };
-    return this.#once(
+    const mounts = mountsOf(container, (volume) => this.#context.site.volumeName(volume));
+    const [network = ''] = container.place.addresses.keys();
+    const env = { ...Object.fromEntries(container.service.environment), ...options.env };
+    return this.#runOneOff(
       mounts,
-      words,
+      command,
       { ...options, env },
-      this.#ground.site.project?.networkNames.get(network) ?? 'host',
+      this.#context.site.project?.networkNames.get(network) ?? 'host',
     );
   }
 
-  #once(mounts: Mounts, words: readonly string[], options: RunOptions, network: string): Promise<Answer> {
-    const own = ownFiles([]);
-    return this.#callIn(
-      this.#inside(own, mounts, this.#ground.commandsIn(null, network), null, {}),
-      words,
+  #runOneOff(
+    mounts: Mounts,
+    command: readonly string[],
+    options: RunOptions,
+    network: string,
+  ): Promise<Answer> {
+    const files = createContainerFiles([]);
+    return this.#runInShell(
+      this.#createShell(files, mounts, this.#context.commandsIn(null, network), null, {}),
+      command,
       options,
     );
   }

@@ -1,4 +1,4 @@
-/** What `docker` tells of containers: `ps`, `inspect`, `logs`. */
+/** Simulates the read-only commands `docker ps`, `docker inspect` and `docker logs`. */
 import { logOf } from '../../../simulation/console/logs.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
@@ -16,30 +16,36 @@ import {
 import { fieldsOf, policyOf, stateOf } from './containerFields.ts';
 import { columns, filled, templated, withoutConditions } from './table.ts';
 
-/** A command of `docker`. */
+/** A subcommand of `docker`. */
 export type Verb = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
 
 export const noSuchContainer = (name: string) =>
   failed(`Error response from daemon: No such container: ${name}`);
 
-/** By name or by the beginning of its id. */
+/** Finds a container by its name or by a prefix of its id. */
 export function findBox({ site }: DockerHost, name: string): RunningContainer | undefined {
   const isId = /^[0-9a-f]{4,}$/.test(name);
-  return site.boxes.find((box) => !box.isRemoved && (box.name === name || (isId && box.id.startsWith(name))));
+  return site.containers.find(
+    (container) =>
+      !container.isRemoved && (container.name === name || (isId && container.id.startsWith(name))),
+  );
 }
 
-function listed(call: Call, host: DockerHost): readonly RunningContainer[] {
+function listContainers(call: Call, host: DockerHost): readonly RunningContainer[] {
   const options = readOptions(call.args, 'f filter n last format');
   const filters = options.all
     .filter(([name]) => name === 'f' || name === 'filter')
     .map(([, value]) => value.split('='));
-  return host.site.boxes
-    .filter((box) => !box.isRemoved && (has(options, 'a', 'all') || stateOf(box, host) !== 'exited'))
-    .filter((box) =>
+  return host.site.containers
+    .filter(
+      (container) =>
+        !container.isRemoved && (has(options, 'a', 'all') || stateOf(container, host) !== 'exited'),
+    )
+    .filter((container) =>
       filters.every(([kind, value = '']) => {
-        if (kind === 'name') return new RegExp(value).test(box.name);
-        if (kind === 'status') return fieldsOf(box, host).State === value;
-        if (kind === 'health') return (host.health.statusOf(box) ?? 'none') === value;
+        if (kind === 'name') return new RegExp(value).test(container.name);
+        if (kind === 'status') return fieldsOf(container, host).State === value;
+        if (kind === 'health') return (host.health.statusOf(container) ?? 'none') === value;
         return true;
       }),
     );
@@ -48,17 +54,17 @@ function listed(call: Call, host: DockerHost): readonly RunningContainer[] {
 export const ps: Verb = async (call, host) => {
   await host.health.look();
   const options = readOptions(call.args, 'f filter n last format');
-  const boxes = listed(call, host);
-  if (has(options, 'q', 'quiet')) return printed(boxes.map(({ id }) => `${id}\n`).join(''));
+  const containers = listContainers(call, host);
+  if (has(options, 'q', 'quiet')) return printed(containers.map(({ id }) => `${id}\n`).join(''));
   const format = optionOf(options, 'format');
-  const rows = boxes.map((box) => fieldsOf(box, host));
+  const rows = containers.map((container) => fieldsOf(container, host));
   if (format !== undefined) return printed(templated(format, rows));
   const names = ['ID', 'Image', 'Command', 'Status', 'Ports', 'Names'];
-  const heads = ['CONTAINER ID', 'IMAGE', 'COMMAND', 'STATUS', 'PORTS', 'NAMES'];
-  return printed(columns([heads, ...rows.map((row) => names.map((name) => row[name]!))]));
+  const headings = ['CONTAINER ID', 'IMAGE', 'COMMAND', 'STATUS', 'PORTS', 'NAMES'];
+  return printed(columns([headings, ...rows.map((row) => names.map((name) => row[name]!))]));
 };
 
-const NO_HEALTH = (format: string) =>
+const noHealthError = (format: string) =>
   failed(
     `template parsing error: template: :1:${Math.max(0, format.indexOf('.State.Health')) + 6}: executing "" at <.State.Health.Status>: map has no entry for key "Health"`,
   );
@@ -69,58 +75,63 @@ export const inspect: Verb = async ({ args }, host) => {
   const format = optionOf(options, 'f', 'format');
   return together(
     options.rest.map((name) => {
-      const box = findBox(host, name);
-      if (box === undefined)
+      const container = findBox(host, name);
+      if (container === undefined)
         return { stdout: '[]\n', stderr: `Error: No such object: ${name}\n`, exitCode: 1 };
-      const fields = fieldsOf(box, host);
-      const health = host.health.detailsOf(box);
+      const fields = fieldsOf(container, host);
+      const health = host.health.detailsOf(container);
       if (format !== undefined) {
         const text = withoutConditions(format, fields);
         return health === null && /\.State\.Health\.\w/.test(text)
-          ? NO_HEALTH(text)
+          ? noHealthError(text)
           : printed(`${filled(text, fields)}\n`);
       }
       const state = {
         Status: fields.State,
         Running: fields.State !== 'exited',
-        Paused: box.isPaused,
+        Paused: container.isPaused,
         Restarting: fields.State === 'restarting',
-        OOMKilled: box.isOutOfMemory,
+        OOMKilled: container.isOutOfMemory,
         ExitCode: Number(fields['State.ExitCode']),
         ...(health === null ? {} : { Health: health }),
       };
       const settings = {
         IPAddress: fields.IPAddress,
         Networks: Object.fromEntries(
-          [...box.place.addresses.keys()].map((network) => [network, { IPAddress: fields.IPAddress }]),
+          [...container.place.addresses.keys()].map((network) => [network, { IPAddress: fields.IPAddress }]),
         ),
       };
-      const container = {
-        Id: box.id,
+      const details = {
+        Id: container.id,
         State: state,
-        Name: `/${box.name}`,
-        RestartCount: box.restarts.count,
-        HostConfig: { RestartPolicy: policyOf(box) },
+        Name: `/${container.name}`,
+        RestartCount: container.restarts.count,
+        HostConfig: { RestartPolicy: policyOf(container) },
         NetworkSettings: settings,
       };
-      return printed(`${JSON.stringify([container], null, 4)}\n`);
+      return printed(`${JSON.stringify([details], null, 4)}\n`);
     }),
   );
 };
 
-/** The lines of all that runs in these containers; a reader who follows them waits until there is something to see. */
+/**
+ * Prints the logs of all nodes in the containers. With `--follow`, first advances time until the cluster has
+ * settled.
+ */
 export function logsOf(
-  boxes: readonly RunningContainer[],
+  containers: readonly RunningContainer[],
   options: Options,
   host: DockerHost,
   withNames: boolean,
 ): Answer {
   if (has(options, 'f', 'follow')) host.watch();
   const tail = Number(optionOf(options, 'n', 'tail') ?? Number.POSITIVE_INFINITY);
-  const lines = boxes.flatMap((box) => {
-    const own = box.nodes.flatMap((node) => logOf(host.site.play, node));
-    const last = Number.isNaN(tail) ? own : own.slice(Math.max(0, own.length - tail));
-    return last.map((line) => (withNames ? `${box.service.name}-${box.index}  | ${line}\n` : `${line}\n`));
+  const lines = containers.flatMap((container) => {
+    const allLines = container.nodes.flatMap((node) => logOf(host.site.play, node));
+    const tailLines = Number.isNaN(tail) ? allLines : allLines.slice(Math.max(0, allLines.length - tail));
+    return tailLines.map((line) =>
+      withNames ? `${container.service.name}-${container.index}  | ${line}\n` : `${line}\n`,
+    );
   });
   return printed(lines.join(''));
 }
@@ -128,6 +139,6 @@ export function logsOf(
 export const logs: Verb = ({ args }, host) => {
   const options = readOptions(args, 'n tail since until', true);
   const [name = ''] = options.rest;
-  const box = findBox(host, name);
-  return box === undefined ? noSuchContainer(name) : logsOf([box], options, host, false);
+  const container = findBox(host, name);
+  return container === undefined ? noSuchContainer(name) : logsOf([container], options, host, false);
 };

@@ -1,4 +1,4 @@
-/** `docker`: what it does to the containers of the simulation, and what it answers, in its own words. */
+/** Simulates the `docker` command on the deployment's containers, with Docker's own messages. */
 
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
@@ -17,57 +17,62 @@ import { findBox, inspect, logs, noSuchContainer, ps, type Verb } from './contai
 import { columns } from './table.ts';
 import { removeVolume, volumesOf } from './volumes.ts';
 
-/** Does something to each container, and prints its name; those that are not there are complained of. */
+/** Applies an action to the named containers. Prints each name, or an error if there is no such container. */
 async function each(
   names: readonly string[],
   host: DockerHost,
-  act: (boxes: readonly RunningContainer[]) => void,
+  action: (containers: readonly RunningContainer[]) => void,
 ): Promise<Answer> {
   if (names.length === 0) return failed('"docker" requires at least 1 argument.');
-  const boxes = names.map((name) => findBox(host, name));
-  act(boxes.filter((box) => box !== undefined));
+  const containers = names.map((name) => findBox(host, name));
+  action(containers.filter((container) => container !== undefined));
   return together(
-    names.map((name, index) => (boxes[index] === undefined ? noSuchContainer(name) : printed(`${name}\n`))),
+    names.map((name, index) =>
+      containers[index] === undefined ? noSuchContainer(name) : printed(`${name}\n`),
+    ),
   );
 }
 
-const EXEC = 'e env u user w workdir detach-keys env-file';
+const EXEC_VALUE_OPTIONS = 'e env u user w workdir detach-keys env-file';
 
-const exec: Verb = async ({ args, stdin, isShown, isTyped }, host) => {
-  const options = readOptions(args, EXEC);
-  const [name, ...words] = options.rest;
-  if (name === undefined || words.length === 0) return failed('"docker exec" requires at least 2 arguments.');
+const exec: Verb = async ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
+  const options = readOptions(args, EXEC_VALUE_OPTIONS);
+  const [name, ...command] = options.rest;
+  if (name === undefined || command.length === 0)
+    return failed('"docker exec" requires at least 2 arguments.');
   const tty = has(options, 't', 'tty');
-  if (tty && !isTyped) return failed('the input device is not a TTY');
-  const box = findBox(host, name);
-  if (box === undefined) return noSuchContainer(name);
-  return host.containers.runIn(box, words, {
+  if (tty && !isStdinTty) return failed('the input device is not a TTY');
+  const container = findBox(host, name);
+  if (container === undefined) return noSuchContainer(name);
+  return host.containerShells.runIn(container, command, {
     stdin: has(options, 'i', 'interactive') ? stdin : '',
     tty,
-    isShown: isShown && tty,
+    isStdoutTty: isStdoutTty && tty,
     isDetached: has(options, 'd', 'detach'),
     env: variablesIn(options),
   });
 };
 
 export function variablesIn({ all }: Options): Record<string, string> {
-  const given = all.filter(([name]) => name === 'e' || name === 'env').map(([, value]) => value.split('='));
-  return Object.fromEntries(given.map(([name, ...value]) => [name!, value.join('=')]));
+  const assignments = all
+    .filter(([name]) => name === 'e' || name === 'env')
+    .map(([, value]) => value.split('='));
+  return Object.fromEntries(assignments.map(([name, ...value]) => [name!, value.join('=')]));
 }
 
 const network: Verb = ({ args: [sub = 'ls', ...args] }, host) => {
   const { rest } = readOptions(args, 'ip alias driver d subnet gateway f format', true);
   if (sub !== 'connect' && sub !== 'disconnect') return printed(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
-  const [name = '', container = ''] = rest;
-  const known = host.site.networkNames();
-  if (!known.includes(name)) return failed(`Error response from daemon: network ${name} not found`);
-  const box = findBox(host, container);
-  if (box === undefined) return noSuchContainer(container);
-  if (box.nodes.length > 0) {
+  const [name = '', containerName = ''] = rest;
+  const networkNames = host.site.networkNames();
+  if (!networkNames.includes(name)) return failed(`Error response from daemon: network ${name} not found`);
+  const container = findBox(host, containerName);
+  if (container === undefined) return noSuchContainer(containerName);
+  if (container.nodes.length > 0) {
     host.site.do(
       sub === 'connect'
-        ? { do: 'rejoin', target: box.nodes }
-        : { do: 'isolate', target: box.nodes, forUs: null },
+        ? { do: 'rejoin', target: container.nodes }
+        : { do: 'isolate', target: container.nodes, forUs: null },
     );
   }
   return printed();
@@ -81,14 +86,14 @@ const volume: Verb = async ({ args: [sub = 'ls', ...args] }, host) => {
   return printed(rest.map((name) => `${name}\n`).join(''));
 };
 
-/** `docker cp container:/data/dump.rdb .` */
+/** Simulates `docker cp`, as in `docker cp container:/data/dump.rdb .`. */
 const cp: Verb = async ({ args, run }, host) => {
   const { rest } = readOptions(args, '');
-  const paths = rest.map((word) => {
-    const [, name, path] = /^([^/.:][^/:]*):(.*)$/.exec(word) ?? [];
-    if (name === undefined) return { path: word };
-    const box = findBox(host, name);
-    return box === undefined ? { missing: name } : { path: host.hostPath(box, path!) };
+  const paths = rest.map((arg) => {
+    const [, name, path] = /^([^/.:][^/:]*):(.*)$/.exec(arg) ?? [];
+    if (name === undefined) return { path: arg };
+    const container = findBox(host, name);
+    return container === undefined ? { missing: name } : { path: host.hostPath(container, path!) };
   });
   const missing = paths.find((each) => 'missing' in each);
   if (missing !== undefined) return noSuchContainer(missing.missing!);
@@ -101,14 +106,14 @@ const cp: Verb = async ({ args, run }, host) => {
       );
 };
 
-const RUN = `${EXEC} v volume name network net p publish entrypoint h hostname restart m memory l label mount ip link add-host cpus log-driver pull platform ulimit user`;
+const RUN_VALUE_OPTIONS = `${EXEC_VALUE_OPTIONS} v volume name network net p publish entrypoint h hostname restart m memory l label mount ip link add-host cpus log-driver pull platform ulimit user`;
 
-const run: Verb = async ({ args, stdin, cwd, isShown, isTyped }, host) => {
-  const options = readOptions(args, RUN);
+const run: Verb = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) => {
+  const options = readOptions(args, RUN_VALUE_OPTIONS);
   const [image = '', ...command] = options.rest;
-  if (has(options, 't', 'tty') && !isTyped) return failed('the input device is not a TTY');
-  const entry = optionOf(options, 'entrypoint');
-  const words = entry === undefined ? command : [entry, ...command];
+  if (has(options, 't', 'tty') && !isStdinTty) return failed('the input device is not a TTY');
+  const entrypoint = optionOf(options, 'entrypoint');
+  const fullCommand = entrypoint === undefined ? command : [entrypoint, ...command];
   const volumes = options.all.filter(([name]) => name === 'v' || name === 'volume').map(([, value]) => value);
   const name = optionOf(options, 'network', 'net');
   if (
@@ -121,10 +126,10 @@ const run: Verb = async ({ args, stdin, cwd, isShown, isTyped }, host) => {
     return failed(`docker: Error response from daemon: network ${name} not found.`, 125);
   }
   const tty = has(options, 't', 'tty');
-  return host.containers.runImage(image, words, {
+  return host.containerShells.runImage(image, fullCommand, {
     stdin,
     tty,
-    isShown: isShown && tty,
+    isStdoutTty: isStdoutTty && tty,
     env: variablesIn(options),
     volumes,
     cwd,
@@ -136,25 +141,25 @@ const run: Verb = async ({ args, stdin, cwd, isShown, isTyped }, host) => {
 const stop: Verb = ({ args }, host) => {
   const options = readOptions(args, 't time timeout s signal', true);
   const graceS = optionOf(options, 't', 'time', 'timeout');
-  return each(options.rest, host, (boxes) =>
-    host.site.stop(boxes, graceS === undefined ? null : 1000 * Number(graceS)),
+  return each(options.rest, host, (containers) =>
+    host.site.stop(containers, graceS === undefined ? null : 1000 * Number(graceS)),
   );
 };
 
 const kill: Verb = ({ args }, host) => {
   const options = readOptions(args, 's signal', true);
   const signal = (optionOf(options, 's', 'signal') ?? 'KILL').replace(/^SIG/, '');
-  return each(options.rest, host, (boxes) => {
-    if (/^(?:TERM|INT|15|2)$/.test(signal)) host.site.stop(boxes, 60_000);
-    else if (/^(?:STOP|19)$/.test(signal)) for (const box of boxes) host.site.pause(box);
-    else if (/^(?:CONT|18)$/.test(signal)) for (const box of boxes) host.site.unpause(box);
-    else host.site.kill(boxes);
+  return each(options.rest, host, (containers) => {
+    if (/^(?:TERM|INT|15|2)$/.test(signal)) host.site.stop(containers, 60_000);
+    else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) host.site.pause(container);
+    else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) host.site.unpause(container);
+    else host.site.kill(containers);
   });
 };
 
-const nothing: Verb = () => printed();
+const noop: Verb = () => printed();
 
-const VERBS: Readonly<Record<string, Verb>> = {
+const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
   exec,
   ps,
   inspect,
@@ -165,57 +170,59 @@ const VERBS: Readonly<Record<string, Verb>> = {
   run,
   stop,
   kill,
-  start: ({ args }, host) => each(readOptions(args, '', true).rest, host, (boxes) => host.site.start(boxes)),
+  start: ({ args }, host) =>
+    each(readOptions(args, '', true).rest, host, (containers) => host.site.start(containers)),
   restart: ({ args }, host) => {
     const options = readOptions(args, 't time timeout s signal', true);
-    return each(options.rest, host, (boxes) => {
-      host.site.stop(boxes, null);
-      host.site.start(boxes);
+    return each(options.rest, host, (containers) => {
+      host.site.stop(containers, null);
+      host.site.start(containers);
     });
   },
   pause: ({ args }, host) =>
-    each(args, host, (boxes) => {
-      for (const box of boxes) host.site.pause(box);
+    each(args, host, (containers) => {
+      for (const container of containers) host.site.pause(container);
     }),
   unpause: ({ args }, host) =>
-    each(args, host, (boxes) => {
-      for (const box of boxes) host.site.unpause(box);
+    each(args, host, (containers) => {
+      for (const container of containers) host.site.unpause(container);
     }),
   rm: ({ args }, host) => {
     const options = readOptions(args, '', true);
     const running = options.rest.find((name) => {
-      const box = findBox(host, name);
-      return box !== undefined && host.site.isRunning(box);
+      const container = findBox(host, name);
+      return container !== undefined && host.site.isRunning(container);
     });
     if (running !== undefined && !has(options, 'f', 'force')) {
       return failed(
         `Error response from daemon: cannot remove container "/${running}": container is running: stop the container before removing or force remove`,
       );
     }
-    return each(options.rest, host, (boxes) => host.remove(boxes));
+    return each(options.rest, host, (containers) => host.remove(containers));
   },
   container: ({ args: [sub = '', ...args], ...call }, host) =>
     docker({ ...call, args: [sub === 'ls' ? 'ps' : sub, ...args] }, host),
-  pull: nothing,
-  build: nothing,
-  images: nothing,
-  image: nothing,
-  info: nothing,
+  pull: noop,
+  build: noop,
+  images: noop,
+  image: noop,
+  info: noop,
   version: () => printed('Docker version 27.3.1, build ce12230\n'),
-  stats: nothing,
-  top: nothing,
-  system: nothing,
-  login: nothing,
-  update: nothing,
-  port: nothing,
-  events: nothing,
+  stats: noop,
+  top: noop,
+  system: noop,
+  login: noop,
+  update: noop,
+  port: noop,
+  events: noop,
 };
 
 export async function docker(call: Call, host: DockerHost): Promise<Answer> {
   const { rest } = readOptions(call.args, 'c context H host l log-level');
   const [name = '', ...args] = rest;
-  const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
-  if (verb === undefined) return failed(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
+  const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+  if (subcommand === undefined)
+    return failed(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
   host.site.passCommand();
-  return verb({ ...call, args }, host);
+  return subcommand({ ...call, args }, host);
 }

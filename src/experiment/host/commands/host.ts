@@ -1,4 +1,4 @@
-/** What can be called on the host. */
+/** The commands available in the shell of the simulated Docker host. */
 import { quoted } from '../../../util/text/shellCommand.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, type Call, type Command, failed, printed, readOptions } from '../shell/call.ts';
@@ -10,8 +10,10 @@ import { make } from './make.ts';
 import { wayFromHost } from './reaching.ts';
 import { date, ping, sleep, tar } from './tools.ts';
 
-/** Programs that people have, and that have nothing to do with the cluster. */
-const UNFOLLOWED =
+/**
+ * Common programs that are not simulated. Calling one succeeds without output and is recorded as unsimulated.
+ */
+const UNSIMULATED_PROGRAMS =
   `git npm npx node python python3 pip pip3 apt apt-get yum dnf brew apk curl wget openssl vi vim nano less more code open make go java mvn php
   composer journalctl dmesg iptables ip6tables ufw tc ip ss netstat lsof tcpdump nc telnet nslookup dig getent scp rsync crontab at mail top htop
   free df iostat vmstat sysctl helm aws gcloud az terraform ansible ansible-playbook redis-benchmark redis-check-aof redis-check-rdb promtool jq-web
@@ -19,18 +21,24 @@ const UNFOLLOWED =
     /\s+/,
   );
 
-const LOOPS_MOST = 20;
+const MAX_LOOP_ITERATIONS = 20;
 
-/** A command that calls another one. */
-const wrapper =
-  (values: string, skipped = 0): Command =>
+/**
+ * Creates a command such as `sudo` that runs its arguments, after skipping its options and `skipped`
+ * operands.
+ */
+const wrapperCommand =
+  (valueOptions: string, skipped = 0): Command =>
   ({ args, run, stdin }) => {
-    const { rest } = readOptions(args, values);
+    const { rest } = readOptions(args, valueOptions);
     return run(rest.slice(skipped).map(quoted).join(' '), stdin);
   };
 
-/** `at-the-master redis-cli`: somebody types into redis-cli, and does not say where. */
-const typedAt =
+/**
+ * Creates a pseudo-command such as `at-the-master`, which runs redis-cli for runbook lines that name no
+ * server.
+ */
+const cliAtNode =
   (host: DockerHost, nodeOf: () => string | null): Command =>
   (call) => {
     const node = nodeOf();
@@ -44,41 +52,45 @@ function portOf({ site }: DockerHost, name: string): number {
   return [...redis, ...sentinels].find((node) => node.name === name)!.config.port;
 }
 
-/** `systemctl restart redis`: where nodes are no containers, the one that is meant is the one that it can be. */
-function serviceNode(host: DockerHost, unit: string, isStart: boolean): string | null {
+/**
+ * Guesses the node that a systemd unit refers to in a deployment without containers: by name or port, else a
+ * stopped node for `start`, else the master or the first node of that kind.
+ */
+function nodeOfUnit(host: DockerHost, unit: string, isStart: boolean): string | null {
   const { site } = host;
   const current = host.master();
   const { redis, sentinels } = site.deployment;
   const port = /\d{4,5}/.exec(unit)?.[0];
-  const kind = /sentinel/.test(unit) ? sentinels : redis;
-  const named = kind.find(({ name, config }) => unit.includes(name) || String(config.port) === port);
+  const candidates = /sentinel/.test(unit) ? sentinels : redis;
+  const named = candidates.find(({ name, config }) => unit.includes(name) || String(config.port) === port);
   if (named !== undefined) return named.name;
-  const down = kind.find(({ name }) => !site.isUp(name));
+  const down = candidates.find(({ name }) => !site.isUp(name));
   if (isStart && down !== undefined) return down.name;
-  return kind === redis && current !== null ? current : (kind[0]?.name ?? null);
+  return candidates === redis && current !== null ? current : (candidates[0]?.name ?? null);
 }
 
-function systemctl(host: DockerHost, verb: string, unit: string): Answer {
+function systemctl(host: DockerHost, action: string, unit: string): Answer {
   const { site } = host;
   if (!/redis|valkey|sentinel/.test(unit)) {
-    if (!/^(?:daemon-reload|enable|disable)$/.test(verb)) host.unfollowed.push(`systemctl ${verb} ${unit}`);
+    if (!/^(?:daemon-reload|enable|disable)$/.test(action))
+      host.unsimulated.push(`systemctl ${action} ${unit}`);
     return printed();
   }
-  if (site.boxes.length > 0)
-    return failed(`Failed to ${verb} ${unit}.service: Unit ${unit}.service not found.`, 5);
-  const node = serviceNode(host, unit, verb === 'start');
+  if (site.containers.length > 0)
+    return failed(`Failed to ${action} ${unit}.service: Unit ${unit}.service not found.`, 5);
+  const node = nodeOfUnit(host, unit, action === 'start');
   if (node === null) return failed(`Unit ${unit}.service could not be found.`, 4);
   const stop = () => {
     site.do({ do: 'stop', target: [node] });
     site.passUntil(() => !site.isUp(node), 90_000);
   };
-  if (verb === 'stop' || verb === 'restart') stop();
-  if (verb === 'start' || verb === 'restart') site.startNodes([node]);
+  if (action === 'stop' || action === 'restart') stop();
+  if (action === 'start' || action === 'restart') site.startNodes([node]);
   site.passCommand();
-  if (verb !== 'status' && verb !== 'is-active') return printed();
+  if (action !== 'status' && action !== 'is-active') return printed();
   const isUp = site.isUp(node);
   const text =
-    verb === 'is-active'
+    action === 'is-active'
       ? isUp
         ? 'active'
         : 'inactive'
@@ -90,52 +102,53 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
   const cli =
     (name: string): Command =>
     (call) => {
-      const way = wayFromHost(host, call.args);
-      if ('node' in way) return host.cli(way.node, name, { ...call, args: way.args }, call.isShown);
-      const answer = failed(way.refusal);
-      host.record(name, call.args, null, answer, call.isAsked);
-      return answer;
+      const route = wayFromHost(host, call.args);
+      if ('node' in route) return host.cli(route.node, name, { ...call, args: route.args }, call.isStdoutTty);
+      const result = failed(route.refusal);
+      host.record(name, call.args, null, result, call.isCondition);
+      return result;
     };
-  const composed: Command = (call) => compose(call, host);
-  const container: Command = (call) => {
-    const at = call.args.findIndex((word) => !word.startsWith('-'));
-    return call.args[at] === 'compose'
-      ? compose({ ...call, args: call.args.slice(at + 1) }, host)
+  const composeCommand: Command = (call) => compose(call, host);
+  const dockerCommand: Command = (call) => {
+    const index = call.args.findIndex((arg) => !arg.startsWith('-'));
+    return call.args[index] === 'compose'
+      ? compose({ ...call, args: call.args.slice(index + 1) }, host)
       : docker(call, host);
   };
-  const sentinel = () =>
+  const runningSentinel = () =>
     host.site.deployment.sentinels.find(({ name }) => host.site.isUp(name))?.name ?? null;
-  const unfollowed = UNFOLLOWED.map((name): [string, Command] => [
+  const placeholders = UNSIMULATED_PROGRAMS.map((name): [string, Command] => [
     name,
     ({ args }: Call) => {
-      host.unfollowed.push([name, ...args.slice(0, 1)].join(' '));
+      host.unsimulated.push([name, ...args.slice(0, 1)].join(' '));
       return printed();
     },
   ]);
-  const unfollowedBy = new Map(unfollowed);
+  const placeholderByName = new Map(placeholders);
   return {
-    ...Object.fromEntries(unfollowed),
+    ...Object.fromEntries(placeholders),
     make: async (call) => {
-      const answer = await make(call);
-      if (answer === null) return unfollowedBy.get('make')!(call);
-      // Its recipes are told of by themselves.
-      if (answer.stderr.startsWith('make: ***')) host.record('make', call.args, null, answer, call.isAsked);
-      return answer;
+      const result = await make(call);
+      if (result === null) return placeholderByName.get('make')!(call);
+      // Record only a failure of make itself: the commands of its recipes are recorded separately.
+      if (result.stderr.startsWith('make: ***'))
+        host.record('make', call.args, null, result, call.isCondition);
+      return result;
     },
-    docker: host.noted('docker', container),
-    podman: host.noted('docker', container),
-    'docker-compose': host.noted('docker compose', composed),
-    'podman-compose': host.noted('docker compose', composed),
+    docker: host.noted('docker', dockerCommand),
+    podman: host.noted('docker', dockerCommand),
+    'docker-compose': host.noted('docker compose', composeCommand),
+    'podman-compose': host.noted('docker compose', composeCommand),
     'redis-cli': cli('redis-cli'),
     'valkey-cli': cli('valkey-cli'),
-    'at-the-master': typedAt(host, () => host.master()),
-    'at-a-sentinel': typedAt(host, sentinel),
+    'at-the-master': cliAtNode(host, () => host.master()),
+    'at-a-sentinel': cliAtNode(host, runningSentinel),
     kubectl: host.noted('kubectl', (call) => kubectl(call, host)),
     systemctl: host.noted('systemctl', ({ args }) => {
       const { rest } = readOptions(args, 'n', true);
       return systemctl(host, rest[0] ?? '', rest[1] ?? '');
     }),
-    service: host.noted('service', ({ args: [unit = '', verb = ''] }) => systemctl(host, verb, unit)),
+    service: host.noted('service', ({ args: [unit = '', action = ''] }) => systemctl(host, action, unit)),
     ping: host.noted(
       'ping',
       ping(host, () => undefined),
@@ -143,9 +156,9 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
     sleep: sleep(host),
     date: date(host),
     tar,
-    sudo: wrapper('u g user group'),
-    nohup: wrapper(''),
-    timeout: wrapper('k s kill-after signal', 1),
+    sudo: wrapperCommand('u g user group'),
+    nohup: wrapperCommand(''),
+    timeout: wrapperCommand('k s kill-after signal', 1),
     watch: async ({ args, run }) => {
       const { rest } = readOptions(args, 'n interval');
       host.watch();
@@ -153,8 +166,8 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
     },
     [WATCHING]: () => {
       host.rounds++;
-      const isEnough = host.rounds > 5 && host.isCalm();
-      return isEnough || host.rounds > LOOPS_MOST ? failed('', 1) : printed();
+      const isSettled = host.rounds > 5 && host.isCalm();
+      return isSettled || host.rounds > MAX_LOOP_ITERATIONS ? failed('', 1) : printed();
     },
     kill: () => printed(),
     jobs: () => printed(),

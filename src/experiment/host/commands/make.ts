@@ -1,4 +1,4 @@
-/** `make target`: the recipes of the Makefile that lies there, typed into the same shell. */
+/** Simulates `make`: parses the Makefile and runs its recipes in the calling shell. */
 import { type Answer, type Call, optionOf, readOptions } from '../shell/call.ts';
 
 interface Rule {
@@ -11,22 +11,22 @@ interface Makefile {
   readonly variables: ReadonlyMap<string, string>;
 }
 
-const NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
-const DEEPEST = 20;
+const MAKEFILE_NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
+const MAX_EXPANSION_DEPTH = 20;
 
-/** `$(NAME)`, `${NAME}`, `$$`; what is not known is empty. */
-function expanded(text: string, variables: ReadonlyMap<string, string>, depth = 0): string {
-  if (depth > DEEPEST) return text;
+/** Expands `$(NAME)`, `${NAME}` and `$$`. Unknown variables expand to nothing. */
+function expandVariables(text: string, variables: ReadonlyMap<string, string>, depth = 0): string {
+  if (depth > MAX_EXPANSION_DEPTH) return text;
   return text.replace(/\$(?:\$|\(([^()]*)\)|\{([^{}]*)\}|([@<^]))/g, (all, round, curly, special) => {
     if (all === '$$') return '$';
-    return expanded(variables.get(round ?? curly ?? special) ?? '', variables, depth + 1);
+    return expandVariables(variables.get(round ?? curly ?? special) ?? '', variables, depth + 1);
   });
 }
 
-function readMakefile(text: string, given: readonly (readonly [string, string])[]): Makefile {
+function parseMakefile(text: string, overrides: readonly (readonly [string, string])[]): Makefile {
   const rules = new Map<string, Rule>();
-  const variables = new Map([['MAKE', 'make'], ...given]);
-  const isGiven = new Set(given.map(([name]) => name));
+  const variables = new Map([['MAKE', 'make'], ...overrides]);
+  const overriddenNames = new Set(overrides.map(([name]) => name));
   let recipe: string[] = [];
   for (const line of text.split(/(?<!\\)\n/)) {
     if (line.startsWith('\t')) {
@@ -36,23 +36,26 @@ function readMakefile(text: string, given: readonly (readonly [string, string])[
     const bare = line.replace(/#.*$/, '').replace(/\\\n/g, ' ').trim();
     const [, name, operator, value = ''] = /^(?:export\s+)?([\w.-]+)\s*([:?+]?=)\s*(.*)$/.exec(bare) ?? [];
     if (name !== undefined) {
-      if (isGiven.has(name) || (operator === '?=' && variables.has(name))) continue;
+      if (overriddenNames.has(name) || (operator === '?=' && variables.has(name))) continue;
       variables.set(name, operator === '+=' ? `${variables.get(name) ?? ''} ${value}` : value);
       continue;
     }
-    const [, targets, needs = '', first] = /^([^:=]+):(?!=)\s*([^;]*)(?:;(.*))?$/.exec(bare) ?? [];
+    const [, targets, prerequisites = '', first] = /^([^:=]+):(?!=)\s*([^;]*)(?:;(.*))?$/.exec(bare) ?? [];
     if (targets === undefined) continue;
     recipe = first === undefined ? [] : [first];
-    for (const target of expanded(targets, variables).trim().split(/\s+/)) {
-      const known = rules.get(target);
-      const all = [...(known?.needs ?? []), ...expanded(needs, variables).trim().split(/\s+/)];
+    for (const target of expandVariables(targets, variables).trim().split(/\s+/)) {
+      const existing = rules.get(target);
+      const all = [
+        ...(existing?.needs ?? []),
+        ...expandVariables(prerequisites, variables).trim().split(/\s+/),
+      ];
       rules.set(target, { needs: all.filter((each) => each !== '' && each !== '|'), recipe });
     }
   }
   return { rules, variables };
 }
 
-class Making {
+class MakeRun {
   readonly #call: Call;
   readonly #file: Makefile;
   readonly #done = new Set<string>();
@@ -64,7 +67,7 @@ class Making {
     this.#file = file;
   }
 
-  /** The exit status. */
+  /** Builds a target after its prerequisites and returns the exit code. */
   async #make(target: string): Promise<number> {
     if (this.#done.has(target)) return 0;
     this.#done.add(target);
@@ -74,19 +77,20 @@ class Making {
       this.#stderr += `make: *** No rule to make target '${target}'.  Stop.\n`;
       return 2;
     }
-    for (const need of rule.needs) {
-      const status = await this.#make(need);
+    for (const prerequisite of rule.needs) {
+      const status = await this.#make(prerequisite);
       if (status !== 0) return status;
     }
     const variables = new Map([...this.#file.variables, ['@', target], ['<', rule.needs[0] ?? '']]);
     for (const line of rule.recipe) {
-      const [, marks = '', text = ''] = /^\s*([@+-]*)\s*([\s\S]*)$/.exec(expanded(line, variables)) ?? [];
+      const [, prefixes = '', text = ''] =
+        /^\s*([@+-]*)\s*([\s\S]*)$/.exec(expandVariables(line, variables)) ?? [];
       if (text.trim() === '') continue;
-      if (!marks.includes('@')) this.#stdout += `${text}\n`;
+      if (!prefixes.includes('@')) this.#stdout += `${text}\n`;
       const { stdout, stderr, exitCode } = await this.#call.run(text);
       this.#stdout += stdout;
       this.#stderr += stderr;
-      if (exitCode === 0 || marks.includes('-')) continue;
+      if (exitCode === 0 || prefixes.includes('-')) continue;
       this.#stderr += `make: *** [Makefile: ${target}] Error ${exitCode}\n`;
       return 2;
     }
@@ -103,23 +107,23 @@ class Making {
   }
 }
 
-/** Null: there is no Makefile. */
+/** Runs `make`. Null if there is no Makefile. */
 export async function make(call: Call): Promise<Answer | null> {
   const { fs } = call;
   const options = readOptions(call.args, 'f file C directory j', true);
   const cwd = fs.resolvePath(call.cwd, optionOf(options, 'C', 'directory') ?? '.');
-  const wanted = optionOf(options, 'f', 'file');
-  for (const name of wanted === undefined ? NAMES : [wanted]) {
+  const fileOption = optionOf(options, 'f', 'file');
+  for (const name of fileOption === undefined ? MAKEFILE_NAMES : [fileOption]) {
     const path = fs.resolvePath(cwd, name);
     if (!(await fs.exists(path))) continue;
-    const given = options.rest.flatMap((word): [string, string][] => {
-      const [, variable, value] = /^([\w-]+)=(.*)$/s.exec(word) ?? [];
+    const overrides = options.rest.flatMap((arg): [string, string][] => {
+      const [, variable, value] = /^([\w-]+)=(.*)$/s.exec(arg) ?? [];
       return variable === undefined ? [] : [[variable, value!]];
     });
-    const file = readMakefile(await fs.readFile(path), given);
-    const targets = options.rest.filter((word) => !word.includes('='));
+    const file = parseMakefile(await fs.readFile(path), overrides);
+    const targets = options.rest.filter((arg) => !arg.includes('='));
     const [first = ''] = [...file.rules.keys()].filter((target) => !target.startsWith('.'));
-    return new Making({ ...call, cwd }, file).all(targets.length > 0 ? targets : [first]);
+    return new MakeRun({ ...call, cwd }, file).all(targets.length > 0 ? targets : [first]);
   }
   return null;
 }

@@ -1,4 +1,4 @@
-/** What health checks call in a container, in a world of their own. */
+/** Runs container health check commands, each in its own fork of the simulated world. */
 
 import type { World } from '../../../engine/world.ts';
 import { redisCli } from '../../../simulation/console/redisCli.ts';
@@ -15,77 +15,82 @@ import { type Command, failed, printed, readOptions } from '../shell/call.ts';
 import type { Shell } from '../shell/shell.ts';
 import { secondsOf } from './tools.ts';
 
-/** Where the next check is made. */
-interface Bench {
+/** The forked world and the deadline of the health check that is being run. */
+interface ProbeState {
   world: World;
-  /** Then Docker gives it up. */
+  /** The time at which Docker aborts the check. */
   untilUs: number;
 }
 
-/** Programs that are not followed, and those that an image may lack. */
-const OTHERS = ['curl', 'wget', 'python3', 'python', 'node', 'pg_isready', 'redis-check-rdb'];
+/** Programs that are not simulated: they succeed if the image has them, and are not found otherwise. */
+const UNSIMULATED_PROGRAMS = ['curl', 'wget', 'python3', 'python', 'node', 'pg_isready', 'redis-check-rdb'];
 
 function probeCommands(
-  box: RunningContainer,
+  container: RunningContainer,
   cluster: Cluster,
-  bench: Bench,
+  state: ProbeState,
 ): Readonly<Record<string, Command>> {
-  const [node] = box.nodes;
-  const ifThere =
+  const [node] = container.nodes;
+  const ifInstalled =
     (name: string, command: Command): Command =>
     (call) =>
-      hasProgram(box.image, name) ? command(call) : failed(`sh: ${name}: not found`, 127);
+      hasProgram(container.image, name) ? command(call) : failed(`sh: ${name}: not found`, 127);
   const cli: Command = ({ args, stdin, env }) => {
-    const { world, untilUs } = bench;
-    const ours = { ...cluster, world };
-    const play = {
-      do: (verb: Parameters<typeof applyAction>[2]) => applyAction(ours, [[node!]], verb),
+    const { world, untilUs } = state;
+    const forkedCluster = { ...cluster, world };
+    const simulation = {
+      do: (action: Parameters<typeof applyAction>[2]) => applyAction(forkedCluster, [[node!]], action),
       step: () => world.nextUs <= untilUs && world.step(),
     };
     const patienceMs = Math.max(0, untilUs - world.nowUs) / 1000;
-    return redisCli(play, node, args, { stdin, tty: false, env: { ...env }, patienceMs });
+    return redisCli(simulation, node, args, { stdin, tty: false, env: { ...env }, patienceMs });
   };
   const connect: Command = ({ args }) => {
     const [name = '', port = '0'] = readOptions(args, 'w', true).rest;
-    const ours = { ...cluster, world: bench.world };
-    const found = nodeAt(ours, { host: name, port: Number(port) }, node!);
-    return found !== undefined && processOf(ours, found).status !== 'down' ? printed() : failed('', 1);
+    const forkedCluster = { ...cluster, world: state.world };
+    const target = nodeAt(forkedCluster, { host: name, port: Number(port) }, node!);
+    return target !== undefined && processOf(forkedCluster, target).status !== 'down'
+      ? printed()
+      : failed('', 1);
   };
   return {
-    ...Object.fromEntries(OTHERS.map((name) => [name, ifThere(name, () => printed())])),
-    nc: ifThere('nc', connect),
+    ...Object.fromEntries(UNSIMULATED_PROGRAMS.map((name) => [name, ifInstalled(name, () => printed())])),
+    nc: ifInstalled('nc', connect),
     'redis-cli': cli,
     'valkey-cli': cli,
-    hostname: () => printed(`${box.place.hostname}\n`),
+    hostname: () => printed(`${container.place.hostname}\n`),
     sleep: ({ args }) => {
       const us = args.reduce((sum, time) => sum + secondsOf(time), 0) * 1_000_000;
-      bench.world.runUntil(Math.min(bench.untilUs, bench.world.nowUs + Math.round(us)));
+      state.world.runUntil(Math.min(state.untilUs, state.world.nowUs + Math.round(us)));
       return printed();
     },
   };
 }
 
-/** Makes health checks. Those of containers without Redis are not simulated, and go well. */
+/**
+ * Creates the function that runs health checks. Checks of containers without Redis are not simulated and
+ * always pass.
+ */
 export function probeIn(host: DockerHost): Probe {
-  const places = new Map<RunningContainer, { readonly bench: Bench; readonly shell: Shell }>();
-  const open = (box: RunningContainer, bench: Bench) => {
-    const place = {
-      bench,
-      shell: host.containers.shellIn(box, probeCommands(box, host.site.play.cluster, bench)),
+  const sessions = new Map<RunningContainer, { readonly bench: ProbeState; readonly shell: Shell }>();
+  const openSession = (container: RunningContainer, state: ProbeState) => {
+    const session = {
+      bench: state,
+      shell: host.containerShells.shellIn(container, probeCommands(container, host.site.play.cluster, state)),
     };
-    places.set(box, place);
-    return place;
+    sessions.set(container, session);
+    return session;
   };
-  return async (box, { words, timeoutMs }, world) => {
-    if (box.nodes.length === 0) return { exitCode: 0, output: '', tookMs: 0 };
-    const bench = { world: world.fork(), untilUs: world.nowUs + timeoutMs * 1000 };
-    const place = places.get(box) ?? open(box, { ...bench });
-    Object.assign(place.bench, bench);
+  return async (container, { words, timeoutMs }, world) => {
+    if (container.nodes.length === 0) return { exitCode: 0, output: '', tookMs: 0 };
+    const state = { world: world.fork(), untilUs: world.nowUs + timeoutMs * 1000 };
+    const session = sessions.get(container) ?? openSession(container, { ...state });
+    Object.assign(session.bench, state);
     const [name = '', , script = ''] = words;
-    if (!hasProgram(box.image, name)) return { exitCode: -1, output: `${name}: not found`, tookMs: 0 };
+    if (!hasProgram(container.image, name)) return { exitCode: -1, output: `${name}: not found`, tookMs: 0 };
     const text = name === '/bin/sh' ? script : words.map(quoted).join(' ');
-    const { stdout, stderr, exitCode } = await place.shell.call(text, '', { SIM_PIPED: '1' });
-    const tookMs = (bench.world.nowUs - world.nowUs) / 1000;
+    const { stdout, stderr, exitCode } = await session.shell.call(text, '', { SIM_PIPED: '1' });
+    const tookMs = (state.world.nowUs - world.nowUs) / 1000;
     if (tookMs < timeoutMs) return { exitCode, output: stdout + stderr, tookMs };
     return { exitCode: -1, output: `Health check exceeded timeout (${timeoutMs / 1000}s)`, tookMs };
   };

@@ -1,44 +1,54 @@
-/** In which order Docker Compose starts containers, and what it waits for. */
+/** Starts containers in Docker Compose's dependency order and waits for their health checks. */
 import { healthyBefore } from '../../../input/compose/reading/healthCheck.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 
-const LOOK_US = 500_000;
+const POLL_INTERVAL_US = 500_000;
 
-/** What keeps these from being well for good; null: nothing. */
-function wrongWith(boxes: readonly RunningContainer[], { site, health }: DockerHost): string | null {
-  const ended = boxes.find((box) => !site.isRunning(box));
-  if (ended !== undefined) return `container ${ended.name} exited (${ended.exitCode})`;
-  const sick = boxes.find((box) => health.statusOf(box) === 'unhealthy');
-  return sick === undefined ? null : `container ${sick.name} is unhealthy`;
+/** Returns Compose's error for a container that has exited or is unhealthy. Null if there is none. */
+function findStartError(
+  containers: readonly RunningContainer[],
+  { site, health }: DockerHost,
+): string | null {
+  const exited = containers.find((container) => !site.isRunning(container));
+  if (exited !== undefined) return `container ${exited.name} exited (${exited.exitCode})`;
+  const unhealthy = containers.find((container) => health.statusOf(container) === 'unhealthy');
+  return unhealthy === undefined ? null : `container ${unhealthy.name} is unhealthy`;
 }
 
-/** `--wait`: lets time pass until all are healthy that have a check; gives what is wrong, or null. */
+/**
+ * Implements `--wait`: advances time until all containers with a health check are healthy. Returns an error
+ * or null.
+ */
 export async function untilHealthy(
-  boxes: readonly RunningContainer[],
+  containers: readonly RunningContainer[],
   host: DockerHost,
-  longestMs = Number.POSITIVE_INFINITY,
+  timeoutMs = Number.POSITIVE_INFINITY,
 ): Promise<string | null> {
   const { site, health } = host;
-  const untilMs = site.nowMs + longestMs;
+  const untilMs = site.nowMs + timeoutMs;
   for (;;) {
     await health.look();
-    const wrong = wrongWith(boxes, host);
-    if (wrong !== null || !boxes.some((box) => health.statusOf(box) === 'starting')) return wrong;
-    if (site.nowMs >= untilMs) return `application not healthy after ${longestMs / 1000}s`;
-    site.pass(LOOK_US);
+    const error = findStartError(containers, host);
+    if (error !== null || !containers.some((container) => health.statusOf(container) === 'starting'))
+      return error;
+    if (site.nowMs >= untilMs) return `application not healthy after ${timeoutMs / 1000}s`;
+    site.pass(POLL_INTERVAL_US);
   }
 }
 
-/** Those of these that can start now: nobody that they need has to become healthy first. */
-function ready(
-  boxes: readonly RunningContainer[],
+/**
+ * Returns the containers that can start now, because no direct or indirect dependency has to become healthy
+ * first.
+ */
+function startableContainers(
+  containers: readonly RunningContainer[],
   isHealthy: (service: string) => boolean,
 ): readonly RunningContainer[] {
   const blocked = new Set<string>();
   for (let size = -1; size < blocked.size; ) {
     size = blocked.size;
-    for (const { service } of boxes) {
+    for (const { service } of containers) {
       if (
         service.dependsOn.some((name) => blocked.has(name)) ||
         !healthyBefore(service.yaml).every(isHealthy)
@@ -46,38 +56,44 @@ function ready(
         blocked.add(service.name);
     }
   }
-  return boxes.filter(({ service }) => !blocked.has(service.name));
+  return containers.filter(({ service }) => !blocked.has(service.name));
 }
 
-/** Starts these, each when what it depends on is as it wants it; gives why some are not started, or null. */
+/**
+ * Starts each container once its `depends_on` conditions are met. Returns an error if a dependency fails,
+ * else null.
+ */
 export async function startInOrder(
-  boxes: readonly RunningContainer[],
+  containers: readonly RunningContainer[],
   host: DockerHost,
 ): Promise<string | null> {
   const { site, health } = host;
-  const of = (name: string) => site.boxes.filter((box) => box.service.name === name && !box.isRemoved);
+  const containersOfService = (name: string) =>
+    site.containers.filter((container) => container.service.name === name && !container.isRemoved);
   const isHealthy = (name: string) => {
-    const all = of(name);
-    return all.length > 0 && all.every((box) => health.statusOf(box) === 'healthy');
+    const all = containersOfService(name);
+    return all.length > 0 && all.every((container) => health.statusOf(container) === 'healthy');
   };
-  let rest = boxes;
-  if (rest.length === 0) site.passCommand();
-  while (rest.length > 0) {
+  let pending = containers;
+  if (pending.length === 0) site.passCommand();
+  while (pending.length > 0) {
     await health.look();
-    const next = ready(rest, isHealthy);
+    const next = startableContainers(pending, isHealthy);
     site.start(next);
-    rest = rest.filter((box) => !next.includes(box));
-    const awaited = rest.flatMap(({ service }) => healthyBefore(service.yaml)).flatMap(of);
-    const running = awaited.filter((box) => site.isRunning(box));
-    // Those that wait for each other, or for nobody who comes.
+    pending = pending.filter((container) => !next.includes(container));
+    const awaited = pending
+      .flatMap(({ service }) => healthyBefore(service.yaml))
+      .flatMap(containersOfService);
+    const running = awaited.filter((container) => site.isRunning(container));
+    // The remaining containers wait for each other, or for a container that will never start.
     if (next.length === 0 && running.length === 0) break;
-    const unchecked = awaited.find((box) => box.check === null);
-    const wrong =
+    const unchecked = awaited.find((container) => container.check === null);
+    const error =
       unchecked === undefined
-        ? wrongWith(running, host)
+        ? findStartError(running, host)
         : `container ${unchecked.name} has no healthcheck configured`;
-    if (wrong !== null) return `dependency failed to start: ${wrong}`;
-    if (rest.length > 0) site.pass(LOOK_US);
+    if (error !== null) return `dependency failed to start: ${error}`;
+    if (pending.length > 0) site.pass(POLL_INTERVAL_US);
   }
   return null;
 }

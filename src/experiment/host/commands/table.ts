@@ -1,14 +1,14 @@
-/** Tables and templates as Docker prints them. */
+/** Formats tables and `--format` templates as Docker does. */
 import { alignColumns } from '../../../util/text/columns.ts';
 
-/** Columns as wide as their widest cell, three blanks apart. */
+/** Formats rows as aligned columns, three spaces apart. */
 export function columns(rows: readonly (readonly string[])[]): string {
   return alignColumns(rows, 3)
     .map((line) => `${line}\n`)
     .join('');
 }
 
-/** `{{if .State.Health}}{{.State.Health.Status}}{{else}}no check{{end}}` → what holds of it. */
+/** Replaces each `{{if .Field}}...{{else}}...{{end}}` in a template with the branch that applies. */
 export function withoutConditions(template: string, fields: Readonly<Record<string, string>>): string {
   return template.replace(
     /\{\{-?\s*if\s+\.([\w.]+)\s*-?\}\}(.*?)(?:\{\{-?\s*else\s*-?\}\}(.*?))?\{\{-?\s*end\s*-?\}\}/gs,
@@ -16,7 +16,10 @@ export function withoutConditions(template: string, fields: Readonly<Record<stri
   );
 }
 
-/** `{{.Names}}\t{{.Status}}`: fields by name, also inside of a range or behind a function. */
+/**
+ * Fills in a template such as `{{.Names}}\t{{.Status}}`, including fields inside `range` or after a function
+ * name.
+ */
 export function filled(template: string, fields: Readonly<Record<string, string>>): string {
   return template
     .replace(/\\t/g, '\t')
@@ -31,12 +34,12 @@ export function filled(template: string, fields: Readonly<Record<string, string>
     });
 }
 
-/** `table {{.Names}}\t{{.Status}}` has a line of headings. */
+/** Renders a template once per row. A template that starts with `table` also gets a header line. */
 export function templated(template: string, rows: readonly Readonly<Record<string, string>>[]): string {
   const isTable = /^table\s/.test(template);
-  const plain = template.replace(/^table\s+/, '');
-  const lines = rows.map((row) => filled(plain, row));
+  const rowTemplate = template.replace(/^table\s+/, '');
+  const lines = rows.map((row) => filled(rowTemplate, row));
   if (!isTable) return lines.map((line) => `${line}\n`).join('');
-  const names = [...plain.matchAll(/\.(\w+)\s*\}\}/g)].map(([, name = '']) => name.toUpperCase());
+  const names = [...rowTemplate.matchAll(/\.(\w+)\s*\}\}/g)].map(([, name = '']) => name.toUpperCase());
   return columns([names, ...lines.map((line) => line.split('\t'))]);
 }

@@ -1,4 +1,4 @@
-/** Tools that a host and a container have alike. */
+/** Simulates `sleep`, `date`, `ping` and `tar`, for both the host and the containers. */
 import { posix } from 'node:path';
 import { unixUs } from '../../../../models/calendar.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
@@ -6,25 +6,25 @@ import { seconds } from '../containers/site.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type Answer, type Command, failed, has, optionOf, printed, readOptions } from '../shell/call.ts';
 
-const UNITS_S: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
-/** A rehearsal that takes longer than so much simulated time goes nowhere. */
-const LONGEST_S = 3 * 3600;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
+/** `sleep` does not advance simulated time past this limit, in seconds, so that a rehearsal always ends. */
+const MAX_SIMULATED_S = 3 * 3600;
 
 export function secondsOf(time: string): number {
   if (/^inf/.test(time)) return Number.POSITIVE_INFINITY;
   const [, amount = '0', unit = ''] = /^([\d.]+)([smhd]?)$/.exec(time) ?? [];
-  return Number(amount) * UNITS_S[unit]!;
+  return Number(amount) * SECONDS_PER_UNIT[unit]!;
 }
 
 export const sleep =
   (host: DockerHost): Command =>
   ({ args }) => {
-    const wanted = args.reduce((sum, time) => sum + secondsOf(time), 0);
-    host.site.pass(seconds(Math.min(wanted, Math.max(0, LONGEST_S - host.site.nowMs / 1000))));
+    const requestedS = args.reduce((sum, time) => sum + secondsOf(time), 0);
+    host.site.pass(seconds(Math.min(requestedS, Math.max(0, MAX_SIMULATED_S - host.site.nowMs / 1000))));
     return printed();
   };
 
-/** What the host's clock shows at an instant, in ms since 1970. */
+/** Converts a simulation time to the host's wall-clock time, in ms since the Unix epoch. */
 export function clockMs({ site: { play } }: DockerHost, atMs: number): number {
   const { machines } = play.cluster.world.state;
   return unixUs(play.zeroUs + atMs * 1000 + machines[0]!.clockOffsetUs) / 1000;
@@ -34,53 +34,57 @@ export const date =
   (host: DockerHost): Command =>
   ({ args, original }) => {
     const nowMs = clockMs(host, host.site.nowMs);
-    // The shell's own knows no fractions.
-    const words = args.map((word) =>
-      word
+    // The shell's built-in `date` does not support `%N` (fractions of a second).
+    const expandedArgs = args.map((arg) =>
+      arg
         .replace(/%3N/g, String(Math.floor(nowMs % 1000)).padStart(3, '0'))
         .replace(/%N/g, `${String(Math.floor(nowMs % 1000)).padStart(3, '0')}000000`),
     );
-    return args.some((word) => /^(?:-d|--date)/.test(word))
-      ? original(words)
-      : original(['-d', `@${Math.floor(nowMs / 1000)}`, ...words]);
+    return args.some((arg) => /^(?:-d|--date)/.test(arg))
+      ? original(expandedArgs)
+      : original(['-d', `@${Math.floor(nowMs / 1000)}`, ...expandedArgs]);
   };
 
-/** Who reads what ping prints ends it. */
+/** Simulates `ping`. Without `-c` it ends after 3 s, as if the user had pressed Ctrl-C. */
 export const ping =
-  (host: DockerHost, from: () => string | undefined): Command =>
+  (host: DockerHost, sourceNode: () => string | undefined): Command =>
   ({ args }) => {
     const options = readOptions(args, 'c i W w s', true);
     const [name = ''] = options.rest;
     const { cluster } = host.site.play;
-    const beside = from() ?? host.site.deployment.redis[0]!.name;
+    const resolverNode = sourceNode() ?? host.site.deployment.redis[0]!.name;
     const address = cluster.world.state.names.get(name) ?? name;
-    const node = nodeAt(cluster, { host: name, port: 0 }, beside);
-    const isThere = node !== undefined && host.site.isUp(node);
-    const box = host.site.boxes.find((each) => each.service.name === name || each.name === name);
+    const node = nodeAt(cluster, { host: name, port: 0 }, resolverNode);
+    const isNodeUp = node !== undefined && host.site.isUp(node);
+    const container = host.site.containers.find((each) => each.service.name === name || each.name === name);
     host.site.pass(seconds(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
-    if (!isThere && (box === undefined || !host.site.isRunning(box)))
+    if (!isNodeUp && (container === undefined || !host.site.isRunning(container)))
       return failed(`ping: bad address '${name}'`);
     return printed(
       `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.094 ms\n`,
     );
   };
 
-interface Packed {
+interface ArchiveEntry {
   readonly path: string;
   readonly text: string;
 }
 
-const HEAD = 'archive\n';
+const ARCHIVE_HEADER = 'archive\n';
 
-/** `tar czf archive.tar.gz files`, `tar xzf archive.tar.gz -C folder`, `tar tzf archive.tar.gz`: texts in a text. */
+/**
+ * Simulates `tar` for creating (`c`), extracting (`x`) and listing (`t`). An archive is JSON text after a
+ * header line.
+ */
 export const tar: Command = async ({ args, cwd, fs, stdin }): Promise<Answer> => {
-  const words = args[0] !== undefined && !args[0].startsWith('-') ? [`-${args[0]}`, ...args.slice(1)] : args;
-  const options = readOptions(words, 'f file C directory exclude strip-components', true);
+  const dashedArgs =
+    args[0] !== undefined && !args[0].startsWith('-') ? [`-${args[0]}`, ...args.slice(1)] : args;
+  const options = readOptions(dashedArgs, 'f file C directory exclude strip-components', true);
   const folder = fs.resolvePath(cwd, optionOf(options, 'C', 'directory') ?? '.');
   const name = optionOf(options, 'f', 'file') ?? '-';
   const archive = fs.resolvePath(cwd, name);
   if (has(options, 'c', 'create')) {
-    const packed: Packed[] = [];
+    const entries: ArchiveEntry[] = [];
     const missing: string[] = [];
     const add = async (path: string): Promise<void> => {
       const full = fs.resolvePath(folder, path);
@@ -88,10 +92,10 @@ export const tar: Command = async ({ args, cwd, fs, stdin }): Promise<Answer> =>
       else if ((await fs.stat(full)).isDirectory) {
         for (const each of await fs.readdir(full)) await add(posix.join(path, each));
       } else if (full !== archive)
-        packed.push({ path: path.replace(/^\/+/, ''), text: await fs.readFile(full) });
+        entries.push({ path: path.replace(/^\/+/, ''), text: await fs.readFile(full) });
     };
     for (const path of options.rest) await add(path);
-    const text = HEAD + JSON.stringify(packed);
+    const text = ARCHIVE_HEADER + JSON.stringify(entries);
     if (name !== '-') await fs.writeFile(archive, text);
     return {
       stdout: name === '-' ? text : '',
@@ -104,10 +108,10 @@ export const tar: Command = async ({ args, cwd, fs, stdin }): Promise<Answer> =>
   if (name !== '-' && !(await fs.exists(archive)))
     return failed(`tar: can't open '${name}': No such file or directory`);
   const text = name === '-' ? stdin : await fs.readFile(archive);
-  if (!text.startsWith(HEAD)) return failed('tar: invalid tar magic');
-  const packed = JSON.parse(text.slice(HEAD.length)) as Packed[];
-  if (has(options, 't', 'list')) return printed(packed.map(({ path }) => `${path}\n`).join(''));
-  for (const each of packed) {
+  if (!text.startsWith(ARCHIVE_HEADER)) return failed('tar: invalid tar magic');
+  const entries = JSON.parse(text.slice(ARCHIVE_HEADER.length)) as ArchiveEntry[];
+  if (has(options, 't', 'list')) return printed(entries.map(({ path }) => `${path}\n`).join(''));
+  for (const each of entries) {
     const path = fs.resolvePath(folder, each.path);
     await fs.mkdir(posix.dirname(path), { recursive: true });
     await fs.writeFile(path, each.text);

@@ -1,51 +1,52 @@
+/** The run-time state of a container on the simulated Docker host. */
 import type { Place } from '../../../input/compose/placing.ts';
 import type { ComposeService } from '../../../input/compose/project.ts';
 import type { HealthCheck } from '../../../input/docker/healthCheck.ts';
 import type { Image } from '../../../input/docker/image.ts';
 
-/** Whoever opens a document has started the containers some minutes ago. */
+/** Start time of the initial containers: they have been up for two minutes at time zero. */
 export const UP_SINCE_MS = -120_000;
 
-/** What Docker does when it ends by itself. */
+/** State of a container's automatic restarts. */
 export interface Restarts {
-  /** Since somebody started it by hand. */
+  /** Automatic restarts since the last manual start. */
   count: number;
   waitMs: number;
-  /** When it is due; null: it runs, or stays as it is. */
+  /** Time of the next automatic restart. Null if none is scheduled. */
   atMs: number | null;
 }
 
-/** A container, or a pod. */
+/** A Docker container or a Kubernetes pod, whether running, stopped or removed. */
 export interface RunningContainer {
-  /** As Docker calls it. */
+  /** The container name in Docker. */
   readonly name: string;
   readonly id: string;
   readonly service: ComposeService;
-  /** Counted from 1 within its service. */
+  /** Replica number within the Compose service, starting at 1. */
   readonly index: number;
   readonly place: Place;
-  /** Null: it cannot be known. */
+  /** Null if the image is unknown. */
   readonly image: Image | null;
-  /** Null: nobody asks whether it is well. */
+  /** Null if the container has no health check. */
   readonly check: HealthCheck | null;
-  /** How much memory it may have; Infinity: all that there is. */
+  /** The memory limit. Infinity if there is none. */
   readonly memoryBytes: number;
-  /** Servers and Sentinels that run in it. */
+  /** Names of the Redis servers and Sentinels in the container. */
   readonly nodes: readonly string[];
-  /** Of what runs in it beside Redis. */
+  /** Decides whether a container without Redis nodes is running. */
   status: 'running' | 'exited';
-  /** `docker compose down`, or `docker rm`. */
+  /** Set by `docker compose down` and `docker rm`. */
   isRemoved: boolean;
   isPaused: boolean;
-  /** No restart policy brings it back. */
+  /** Set by `docker stop` and `docker kill`; disables the restart policy. */
   isStoppedByHand: boolean;
-  /** Whether it ran when somebody last looked; when it was started last, and when it ended. */
+  /** Whether the container was running at the last poll, and the times of its last start and exit. */
   wasRunning: boolean;
   startedMs: number;
   endedMs: number;
-  /** With which it ended last. */
+  /** Exit code of the last exit. */
   exitCode: number;
-  /** The kernel ended it last, as it took more memory than it may have. */
+  /** True if the last exit was a kill for exceeding the memory limit. */
   isOutOfMemory: boolean;
   readonly restarts: Restarts;
 }

@@ -1,4 +1,4 @@
-/** The containers of a deployment as Docker has them: by name, with what runs in each. */
+/** Creates the containers of a deployment, with their Docker names and the Redis nodes in each. */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { buildsOf, imageOf } from '../../../input/compose/images.ts';
@@ -14,10 +14,13 @@ import { noRestarts } from './restarts.ts';
 
 export interface Boxes {
   readonly project: ComposeProject | null;
-  readonly boxes: readonly RunningContainer[];
+  readonly containers: readonly RunningContainer[];
 }
 
-/** A container's only server has its name; of several each has its port behind it. */
+/**
+ * Returns the nodes in a container. A single node has the container's name; several are named
+ * `<name>-<port>`.
+ */
 function nodesIn({ name }: Place, { redis, sentinels }: Deployment): string[] {
   const nodes = [...redis, ...sentinels];
   return nodes
@@ -25,19 +28,19 @@ function nodesIn({ name }: Place, { redis, sentinels }: Deployment): string[] {
     .map((node) => node.name);
 }
 
-/** None: the nodes run on machines of their own. */
+/** Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. */
 export function boxesOf(path: string, deployment: Deployment): Boxes {
   const project = deployment.containers ? readProject([path], {}, []) : null;
   if (project === null)
-    return { project: null, boxes: deployment.containers ? podsOf(deployment, path) : [] };
+    return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };
   const builds = buildsOf(project);
   const services = [...project.services, ...project.inactive];
-  const boxes = placeContainers({ ...project, services }).map((place): RunningContainer => {
+  const containers = placeContainers({ ...project, services }).map((place): RunningContainer => {
     const { service } = place;
     const index = Number(/^-(\d+)$/.exec(place.name.slice(service.name.length))?.[1] ?? 1);
     const nodes = nodesIn(place, deployment);
     const image = imageOf(service, builds, []);
-    const starts = nodes.length > 0 || project.services.includes(service);
+    const isStarted = nodes.length > 0 || project.services.includes(service);
     return {
       name: service.containerName ?? `${project.name}-${service.name}-${index}`,
       id: place.hostname,
@@ -48,11 +51,11 @@ export function boxesOf(path: string, deployment: Deployment): Boxes {
       check: healthCheckOf(image?.healthCheck ?? {}, readHealthCheck(service.yaml)),
       memoryBytes: memoryLimit(service)?.bytes ?? Number.POSITIVE_INFINITY,
       nodes,
-      status: starts ? 'running' : 'exited',
-      isRemoved: !starts,
+      status: isStarted ? 'running' : 'exited',
+      isRemoved: !isStarted,
       isPaused: false,
       isStoppedByHand: false,
-      wasRunning: starts,
+      wasRunning: isStarted,
       startedMs: UP_SINCE_MS,
       endedMs: UP_SINCE_MS,
       exitCode: 0,
@@ -60,5 +63,5 @@ export function boxesOf(path: string, deployment: Deployment): Boxes {
       restarts: noRestarts(),
     };
   });
-  return { project, boxes };
+  return { project, containers };
 }

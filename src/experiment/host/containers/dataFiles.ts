@@ -1,6 +1,6 @@
 /**
- * The data sets of the servers as files: `dump.rdb` and the append-only file of each stand in its folder, so that they can be
- * copied, packed, removed and put back. What is in them is a word for what the server has written.
+ * Exposes each server's simulated RDB and AOF as files in its data folder, so that a runbook can copy,
+ * archive, delete and restore them. Each file holds only a token that identifies the simulated data.
  */
 import { posix } from 'node:path';
 import type { RedisDisk } from '../../../../models/redis/index.ts';
@@ -16,40 +16,40 @@ import {
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { DockerRuntime } from './site.ts';
 
-/** An RDB that was put in place of another one while its server was down. */
+/** An RDB file that replaced a server's own and was found at the server's next start. */
 export interface Restoration {
   readonly node: string;
   readonly file: RdbFile;
-  /** The server reads its AOF and ignores it. */
+  /** True if the server loads its AOF and ignores the RDB file. */
   readonly isIgnored: boolean;
 }
 
-interface Folder {
+interface DataFolder {
   readonly path: string;
   readonly rdbName: string;
-  /** One file until 6.2, a folder since. */
+  /** Path of the AOF: a single file up to Redis 6.2, a folder from 7.0 on. */
   readonly aofPath: string;
   readonly isAofFolder: boolean;
 }
 
 export class DataFiles {
-  readonly #site: DockerRuntime;
+  readonly #runtime: DockerRuntime;
   readonly #files: ContainerFiles;
-  readonly #folders: ReadonlyMap<string, Folder>;
-  /** Text of a file → what it stands for. */
-  readonly #rdbs = new Map<string, RdbFile>();
-  readonly #aofs = new Map<string, AofFiles>();
-  /** Node → the texts that are in its folder as far as its server knows. */
-  readonly #rdbOf = new Map<string, string>();
-  readonly #aofOf = new Map<string, string>();
+  readonly #folders: ReadonlyMap<string, DataFolder>;
+  /** File content (a token) → the simulated data that it identifies. */
+  readonly #rdbByToken = new Map<string, RdbFile>();
+  readonly #aofByToken = new Map<string, AofFiles>();
+  /** Node → the token of the RDB or AOF that its server last wrote or loaded. */
+  readonly #rdbTokenByNode = new Map<string, string>();
+  readonly #aofTokenByNode = new Map<string, string>();
   readonly restorations: Restoration[] = [];
 
-  /** `pathOf`: where a path that a server sees lies on the host. */
-  constructor(site: DockerRuntime, files: ContainerFiles, pathOf: (node: string, path: string) => string) {
-    this.#site = site;
+  /** `pathOf` maps a path inside a node's container to the path on the host. */
+  constructor(runtime: DockerRuntime, files: ContainerFiles, pathOf: (node: string, path: string) => string) {
+    this.#runtime = runtime;
     this.#files = files;
     this.#folders = new Map(
-      site.deployment.redis.map(({ name, config, server }) => {
+      runtime.deployment.redis.map(({ name, config, server }) => {
         const {
           dir = '/data',
           dbfilename = 'dump.rdb',
@@ -72,7 +72,7 @@ export class DataFiles {
   }
 
   #disk(node: string): RedisDisk {
-    return processOf(this.#site.play.cluster, node).disk as RedisDisk;
+    return processOf(this.#runtime.play.cluster, node).disk as RedisDisk;
   }
 
   #write(path: string, text: string): void {
@@ -80,7 +80,7 @@ export class DataFiles {
     writeFile(this.#files, path, text);
   }
 
-  #manifest({ aofPath, isAofFolder }: Folder): string {
+  #aofFilePath({ aofPath, isAofFolder }: DataFolder): string {
     return isAofFolder ? posix.join(aofPath, 'appendonly.aof.1.incr.aof') : aofPath;
   }
 
@@ -88,22 +88,26 @@ export class DataFiles {
     return entryOf(this.#files, path)?.kind === 'file' ? readFile(this.#files, path).text : null;
   }
 
-  /** Shows what the servers have written since. */
+  /** Updates the files with the data that the servers have persisted since the last call. */
   refresh(): void {
     for (const [node, folder] of this.#folders) {
       const { rdb, aof } = this.#disk(node);
-      if (rdb !== null && this.#rdbs.get(this.#rdbOf.get(node) ?? '') !== rdb) {
-        const text = `REDIS0010 data set ${this.#rdbs.size + 1} of ${node}\n`;
-        this.#rdbs.set(text, rdb);
-        this.#rdbOf.set(node, text);
+      if (rdb !== null && this.#rdbByToken.get(this.#rdbTokenByNode.get(node) ?? '') !== rdb) {
+        const text = `REDIS0010 data set ${this.#rdbByToken.size + 1} of ${node}\n`;
+        this.#rdbByToken.set(text, rdb);
+        this.#rdbTokenByNode.set(node, text);
         this.#write(posix.join(folder.path, folder.rdbName), text);
       }
-      const known = this.#aofs.get(this.#aofOf.get(node) ?? '');
-      if (aof !== null && (known?.base !== aof.base || known.commands.length !== aof.commands.length)) {
-        const text = `append-only file ${this.#aofs.size + 1} of ${node}\n`;
-        this.#aofs.set(text, { ...aof, commands: [...aof.commands], writtenWallUs: [...aof.writtenWallUs] });
-        this.#aofOf.set(node, text);
-        this.#write(this.#manifest(folder), text);
+      const knownAof = this.#aofByToken.get(this.#aofTokenByNode.get(node) ?? '');
+      if (aof !== null && (knownAof?.base !== aof.base || knownAof.commands.length !== aof.commands.length)) {
+        const text = `append-only file ${this.#aofByToken.size + 1} of ${node}\n`;
+        this.#aofByToken.set(text, {
+          ...aof,
+          commands: [...aof.commands],
+          writtenWallUs: [...aof.writtenWallUs],
+        });
+        this.#aofTokenByNode.set(node, text);
+        this.#write(this.#aofFilePath(folder), text);
         if (folder.isAofFolder) {
           this.#write(posix.join(folder.aofPath, 'appendonly.aof.1.base.rdb'), text);
           this.#write(
@@ -115,42 +119,44 @@ export class DataFiles {
     }
   }
 
-  /** A server that starts finds what is in its folder now. */
+  /**
+   * Updates a server's simulated disk from the files now in its data folder. Call before the server starts.
+   */
   beforeStart(node: string): void {
     const folder = this.#folders.get(node);
     if (folder === undefined) return;
     const disk = this.#disk(node);
-    const { config } = this.#site.deployment.redis.find(({ name }) => name === node)!;
-    const aofText = this.#textAt(this.#manifest(folder));
-    if (aofText !== (this.#aofOf.get(node) ?? null)) {
-      disk.aof = this.#aofs.get(aofText ?? '') ?? null;
-      if (aofText === null) this.#aofOf.delete(node);
-      else this.#aofOf.set(node, aofText);
+    const { config } = this.#runtime.deployment.redis.find(({ name }) => name === node)!;
+    const aofText = this.#textAt(this.#aofFilePath(folder));
+    if (aofText !== (this.#aofTokenByNode.get(node) ?? null)) {
+      disk.aof = this.#aofByToken.get(aofText ?? '') ?? null;
+      if (aofText === null) this.#aofTokenByNode.delete(node);
+      else this.#aofTokenByNode.set(node, aofText);
     }
     const text = this.#textAt(posix.join(folder.path, folder.rdbName));
-    if (text === (this.#rdbOf.get(node) ?? null)) return;
-    const file = this.#rdbs.get(text ?? '') ?? null;
-    // A real file of the project: what is in it is not known.
+    if (text === (this.#rdbTokenByNode.get(node) ?? null)) return;
+    const file = this.#rdbByToken.get(text ?? '') ?? null;
+    // The file is a real RDB file from the project, whose data cannot be simulated.
     if (text !== null && file === null) return;
     disk.rdb = file;
-    if (text === null) this.#rdbOf.delete(node);
-    else this.#rdbOf.set(node, text);
+    if (text === null) this.#rdbTokenByNode.delete(node);
+    else this.#rdbTokenByNode.set(node, text);
     if (file !== null) this.restorations.push({ node, file, isIgnored: (disk.config ?? config).appendonly });
   }
 
-  /** The folder of a server is gone with its container. */
+  /** Deletes a server's data files, for when its container is removed. */
   forget(node: string): void {
     const folder = this.#folders.get(node);
     if (folder === undefined) return;
-    this.#rdbOf.delete(node);
-    this.#aofOf.delete(node);
+    this.#rdbTokenByNode.delete(node);
+    this.#aofTokenByNode.delete(node);
     if (entryOf(this.#files, folder.path) === null) return;
     for (const path of [posix.join(folder.path, folder.rdbName), folder.aofPath]) {
       if (entryOf(this.#files, path) !== null) remove(this.#files, path);
     }
   }
 
-  /** Where a server keeps its data, on the host. */
+  /** Returns the host path of a server's data folder. Null if the node is no Redis server. */
   folderOf(node: string): string | null {
     return this.#folders.get(node)?.path ?? null;
   }

@@ -1,4 +1,4 @@
-/** Configuration files that a document edits: a server reads what is in them when it starts the next time. */
+/** Applies a runbook's edits of configuration files to a server or Sentinel at its next start. */
 import type { RedisSpec } from '../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../models/sentinel/index.ts';
@@ -10,15 +10,18 @@ import { InputError } from '../../../util/parsing/diagnostic.ts';
 import { withTexts } from '../../../util/parsing/source.ts';
 import type { DockerRuntime } from './site.ts';
 
-/** What is otherwise than before; what a server has rewritten itself stays. */
-function patched<Config extends object>(saved: Config, before: Config, after: Config): Config {
+/**
+ * Applies the settings that differ between `before` and `after` to `saved`, keeping the node's own rewrites
+ * of others.
+ */
+function applyChanges<Config extends object>(saved: Config, before: Config, after: Config): Config {
   const changed = Object.entries(after).filter(
     ([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key as keyof Config]),
   );
   return { ...saved, ...Object.fromEntries(changed) };
 }
 
-function patchedSentinel(
+function applySentinelChanges(
   saved: SentinelConfig,
   before: SentinelConfig,
   after: SentinelConfig,
@@ -27,27 +30,27 @@ function patchedSentinel(
     const [old, now] = [before, after].map((config) =>
       config.masters.find(({ name }) => name === master.name),
     );
-    return old === undefined || now === undefined ? master : patched(master, old, now);
+    return old === undefined || now === undefined ? master : applyChanges(master, old, now);
   });
-  return { ...patched(saved, before, after), masters };
+  return { ...applyChanges(saved, before, after), masters };
 }
 
 export class EditedFiles {
-  readonly #site: DockerRuntime;
+  readonly #runtime: DockerRuntime;
   readonly #files: ContainerFiles;
-  readonly #read: () => Deployment;
-  #seen = '';
+  readonly #reload: () => Deployment;
+  #lastEditsJson = '';
   #deployment: Deployment;
 
-  /** `read`: reads the deployment anew. */
-  constructor(site: DockerRuntime, files: ContainerFiles, read: () => Deployment) {
-    this.#site = site;
+  /** `reload` loads the deployment again. */
+  constructor(runtime: DockerRuntime, files: ContainerFiles, reload: () => Deployment) {
+    this.#runtime = runtime;
     this.#files = files;
-    this.#read = read;
-    this.#deployment = site.deployment;
+    this.#reload = reload;
+    this.#deployment = runtime.deployment;
   }
 
-  #edited(): ReadonlyMap<string, string> {
+  #editedTexts(): ReadonlyMap<string, string> {
     const folder = this.#files.mounts[0]!.target;
     return new Map(
       [...this.#files.written].flatMap(([path, entry]) => {
@@ -60,14 +63,14 @@ export class EditedFiles {
     );
   }
 
-  /** Files that cannot be read any more change nothing here. */
-  #readAgain(): Deployment {
-    const texts = this.#edited();
-    const seen = JSON.stringify([...texts]);
-    if (seen === this.#seen || texts.size === 0) return this.#deployment;
-    this.#seen = seen;
+  /** Reloads the deployment with the edited files. If they are invalid, keeps the previous deployment. */
+  #reloadIfEdited(): Deployment {
+    const texts = this.#editedTexts();
+    const editsJson = JSON.stringify([...texts]);
+    if (editsJson === this.#lastEditsJson || texts.size === 0) return this.#deployment;
+    this.#lastEditsJson = editsJson;
     try {
-      this.#deployment = withTexts(texts, this.#read);
+      this.#deployment = withTexts(texts, this.#reload);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }
@@ -75,11 +78,11 @@ export class EditedFiles {
   }
 
   beforeStart(name: string): void {
-    const { cluster } = this.#site.play;
+    const { cluster } = this.#runtime.play;
     const find = ({ redis, sentinels }: Deployment): RedisNode | SentinelNode | undefined =>
       [...redis, ...sentinels].find((node) => node.name === name);
     const before = find(this.#deployment);
-    const after = find(this.#readAgain());
+    const after = find(this.#reloadIfEdited());
     if (before === undefined || after === undefined || before === after) return;
     const program = cluster.world.plan.programs[cluster.processByName.get(name)!] as {
       -readonly [Key in keyof Program]: Program[Key];
@@ -90,12 +93,12 @@ export class EditedFiles {
     };
     if (before.kind === 'redis' && after.kind === 'redis') {
       const spec = program.spec as RedisSpec;
-      program.spec = { ...spec, config: patched(spec.config, before.config, after.config) };
-      if (disk.config) disk.config = patched(disk.config, before.config, after.config);
+      program.spec = { ...spec, config: applyChanges(spec.config, before.config, after.config) };
+      if (disk.config) disk.config = applyChanges(disk.config, before.config, after.config);
     } else if (before.kind === 'sentinel' && after.kind === 'sentinel') {
       const spec = program.spec as SentinelSpec;
-      program.spec = { ...spec, config: patchedSentinel(spec.config, before.config, after.config) };
-      if (disk.saved) disk.saved = patchedSentinel(disk.saved, before.config, after.config);
+      program.spec = { ...spec, config: applySentinelChanges(spec.config, before.config, after.config) };
+      if (disk.saved) disk.saved = applySentinelChanges(disk.saved, before.config, after.config);
     }
   }
 }

@@ -1,21 +1,23 @@
-/** The files of the host and of its containers, as their shells see them. Nothing is ever written to this machine. */
+/**
+ * In-memory file systems of the simulated host and its containers. Nothing is ever written to the real disk.
+ */
 import { posix } from 'node:path';
 import { type FsStat, type IFileSystem, MountableFs } from 'just-bash/browser';
 import { type ContainerFiles, entryOf, makeFolder, makeLink } from '../../../input/docker/files.ts';
 import { bashFiles } from '../../../input/docker/shell/bashFiles.ts';
 import type { RunningContainer } from './box.ts';
 
-/** Where Docker keeps volumes, and what containers write elsewhere. */
+/** Host folders for Docker volumes and for the writable layers of containers. */
 export const VOLUMES = '/var/lib/docker/volumes';
 export const LAYERS = '/var/lib/docker/overlay2';
 
-const NOWHERE = { file: '', line: 0, column: 0 } as unknown as RunningContainer['service']['at'];
+const NO_POSITION = { file: '', line: 0, column: 0 } as unknown as RunningContainer['service']['at'];
 
-/** A host with nothing but the folder of the project, and what is written while the document is rehearsed. */
+/** Creates the host's files: the project folder and a few empty standard folders. */
 export function hostFiles(folder: string): ContainerFiles {
   const files: ContainerFiles = {
     image: new Map(),
-    mounts: [{ target: folder, source: folder, content: null, readOnly: false, at: NOWHERE }],
+    mounts: [{ target: folder, source: folder, content: null, readOnly: false, at: NO_POSITION }],
     written: new Map(),
     read: new Set(),
   };
@@ -24,20 +26,22 @@ export function hostFiles(folder: string): ContainerFiles {
   return files;
 }
 
-/** Lets a folder that a document speaks of stand for that of the project. */
+/** Makes `path` a symbolic link to the project folder, unless `path` exists. */
 export function nameFolder(files: ContainerFiles, path: string, folder: string): void {
   if (entryOf(files, path) !== null) return;
   makeFolder(files, posix.dirname(path), true);
   makeLink(files, folder, path);
 }
 
-/** Volume → its name in Docker. */
+/** Maps a volume's name in the Compose file to its name in Docker. */
 export type VolumeNames = (volume: string) => string;
 
-/** Where a path of a container lies on the host. */
+/** Maps a path inside a container to the path on the host. */
 export function hostPathOf({ service, id }: RunningContainer, path: string, nameOf: VolumeNames): string {
-  const inside = (target: string) => path === target || path.startsWith(`${target}/`);
-  const targets = [...service.mounts.map(({ target }) => target), ...service.volumes.keys()].filter(inside);
+  const containsPath = (target: string) => path === target || path.startsWith(`${target}/`);
+  const targets = [...service.mounts.map(({ target }) => target), ...service.volumes.keys()].filter(
+    containsPath,
+  );
   const target = targets.sort((a, b) => b.length - a.length)[0];
   if (target === undefined) return posix.join(LAYERS, id, path);
   const rest = posix.relative(target, path);
@@ -49,54 +53,54 @@ export function hostPathOf({ service, id }: RunningContainer, path: string, name
     : posix.join(VOLUMES, nameOf(volume), '_data', rest);
 }
 
-/** One folder, or one file, of a file system, as a file system of its own. */
-export function partOf(whole: IFileSystem, root: string): IFileSystem {
-  const at = (path: string) => (path === '/' ? root : posix.join(root, path));
-  // A file of the container may have the same path.
-  const ofHost = (stat: FsStat): FsStat => ({ ...stat, identity: `host:${stat.identity}` });
+/** Exposes one folder or file of a file system as the root of a new file system. */
+export function partOf(parent: IFileSystem, root: string): IFileSystem {
+  const parentPath = (path: string) => (path === '/' ? root : posix.join(root, path));
+  // Prefix the identity, because a file in the container may have the same path.
+  const withHostIdentity = (stat: FsStat): FsStat => ({ ...stat, identity: `host:${stat.identity}` });
   return {
-    ...whole,
-    readFile: (path, options) => whole.readFile(at(path), options),
-    readFileBuffer: (path) => whole.readFileBuffer(at(path)),
-    writeFile: (path, content) => whole.writeFile(at(path), content),
-    appendFile: (path, content) => whole.appendFile(at(path), content),
-    exists: (path) => whole.exists(at(path)),
-    stat: async (path) => ofHost(await whole.stat(at(path))),
-    lstat: async (path) => ofHost(await whole.lstat(at(path))),
-    mkdir: (path, options) => whole.mkdir(at(path), options),
-    readdir: (path) => whole.readdir(at(path)),
-    rm: (path, options) => whole.rm(at(path), options),
-    cp: (from, to, options) => whole.cp(at(from), at(to), options),
-    mv: (from, to) => whole.mv(at(from), at(to)),
-    chmod: (path, mode) => whole.chmod(at(path), mode),
-    symlink: (target, path) => whole.symlink(target, at(path)),
-    link: (from, to) => whole.link(at(from), at(to)),
-    readlink: (path) => whole.readlink(at(path)),
+    ...parent,
+    readFile: (path, options) => parent.readFile(parentPath(path), options),
+    readFileBuffer: (path) => parent.readFileBuffer(parentPath(path)),
+    writeFile: (path, content) => parent.writeFile(parentPath(path), content),
+    appendFile: (path, content) => parent.appendFile(parentPath(path), content),
+    exists: (path) => parent.exists(parentPath(path)),
+    stat: async (path) => withHostIdentity(await parent.stat(parentPath(path))),
+    lstat: async (path) => withHostIdentity(await parent.lstat(parentPath(path))),
+    mkdir: (path, options) => parent.mkdir(parentPath(path), options),
+    readdir: (path) => parent.readdir(parentPath(path)),
+    rm: (path, options) => parent.rm(parentPath(path), options),
+    cp: (from, to, options) => parent.cp(parentPath(from), parentPath(to), options),
+    mv: (from, to) => parent.mv(parentPath(from), parentPath(to)),
+    chmod: (path, mode) => parent.chmod(parentPath(path), mode),
+    symlink: (target, path) => parent.symlink(target, parentPath(path)),
+    link: (from, to) => parent.link(parentPath(from), parentPath(to)),
+    readlink: (path) => parent.readlink(parentPath(path)),
     realpath: async (path) => path,
-    utimes: (path, atime, mtime) => whole.utimes(at(path), atime, mtime),
+    utimes: (path, atime, mtime) => parent.utimes(parentPath(path), atime, mtime),
   };
 }
 
-/** What is mounted where in a container: its path → one of the host. */
+/** Mount point in a container → path on the host. */
 export type Mounts = ReadonlyMap<string, string>;
 
-export function mountsOf(box: RunningContainer, nameOf: VolumeNames): Mounts {
-  const { mounts, volumes } = box.service;
+export function mountsOf(container: RunningContainer, nameOf: VolumeNames): Mounts {
+  const { mounts, volumes } = container.service;
   const targets = new Set([
     ...mounts.filter(({ source }) => source !== null).map(({ target }) => target),
     ...volumes.keys(),
   ]);
-  return new Map([...targets].map((target) => [target, hostPathOf(box, target, nameOf)]));
+  return new Map([...targets].map((target) => [target, hostPathOf(container, target, nameOf)]));
 }
 
-/** The files of a container: those of its own, with parts of the host's mounted. */
+/** Creates a container's file system: its own files, with parts of the host's file system mounted. */
 export function containerFiles(
-  own: ContainerFiles,
+  files: ContainerFiles,
   host: IFileSystem,
   mounts: Mounts,
   hasProgram: (name: string) => boolean,
 ): IFileSystem {
-  const fs = new MountableFs({ base: bashFiles(own, hasProgram) });
+  const fs = new MountableFs({ base: bashFiles(files, hasProgram) });
   for (const [target, path] of mounts) fs.mount(target, partOf(host, path));
   return fs;
 }

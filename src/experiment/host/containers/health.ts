@@ -1,6 +1,6 @@
 /**
- * Whether containers are healthy, by Docker's rules. A check changes nothing in the cluster that is rehearsed: each is made in a
- * copy of it as it was when the check was due, and only when somebody wants to know.
+ * Tracks container health by Docker's rules. Health checks do not affect the simulated cluster: each runs in
+ * a fork of the world taken when the check was due, and only once the health status is requested.
  */
 
 import type { World } from '../../../engine/world.ts';
@@ -16,133 +16,138 @@ export interface ProbeResult {
   readonly tookMs: number;
 }
 
-/** Calls a check in a container of this world, which nobody else uses. */
-export type Probe = (box: RunningContainer, check: HealthCheck, world: World) => Promise<ProbeResult>;
+/** Runs a container's health check against a snapshot of the world. */
+export type Probe = (container: RunningContainer, check: HealthCheck, world: World) => Promise<ProbeResult>;
 
-interface Due {
+interface PendingCheck {
   readonly atMs: number;
   readonly world: World;
 }
 
-/** One container's. */
-interface Watch {
+/** Health check state of one container. */
+interface HealthState {
   readonly check: HealthCheck;
   status: HealthStatus;
   failingStreak: number;
-  /** Nobody asks a container that is paused or down. */
-  isOn: boolean;
+  /** False while the container is paused or stopped, when Docker runs no checks. */
+  isActive: boolean;
   wasPaused: boolean;
   startedMs: number;
   nextMs: number;
-  /** Checks whose results nobody wanted to know yet. */
-  due: Due[];
+  /** Checks that were due but have not been evaluated yet. */
+  pending: PendingCheck[];
   last: ProbeResult | null;
 }
 
 export class Health {
-  readonly #site: DockerRuntime;
+  readonly #runtime: DockerRuntime;
   readonly #probe: Probe;
-  readonly #watches = new Map<RunningContainer, Watch>();
-  #copy: Due | null = null;
+  readonly #states = new Map<RunningContainer, HealthState>();
+  #latestSnapshot: PendingCheck | null = null;
 
-  /** Containers that run already have done so for long. */
-  constructor(site: DockerRuntime, probe: Probe) {
-    this.#site = site;
+  /** Treats containers that are already running as past their start period. */
+  constructor(runtime: DockerRuntime, probe: Probe) {
+    this.#runtime = runtime;
     this.#probe = probe;
-    for (const box of site.boxes) {
-      const { check } = box;
+    for (const container of runtime.containers) {
+      const { check } = container;
       if (check === null) continue;
-      const isOn = site.isRunning(box);
-      this.#watches.set(box, {
+      const isActive = runtime.isRunning(container);
+      this.#states.set(container, {
         check,
-        status: isOn ? 'starting' : 'unhealthy',
-        // So that the first check decides.
+        status: isActive ? 'starting' : 'unhealthy',
+        // One failure short of the limit, so that the first check decides the status.
         failingStreak: check.retries - 1,
-        isOn,
+        isActive,
         wasPaused: false,
         startedMs: Number.NEGATIVE_INFINITY,
-        nextMs: site.nowMs + check.intervalMs,
-        // Its last check is over.
-        due: isOn ? [{ ...this.#now(), atMs: site.nowMs - check.timeoutMs }] : [],
+        nextMs: runtime.nowMs + check.intervalMs,
+        // Backdated, so that the check has already finished.
+        pending: isActive ? [{ ...this.#snapshot(), atMs: runtime.nowMs - check.timeoutMs }] : [],
         last: null,
       });
     }
   }
 
-  /** Null: it has no check. */
-  statusOf(box: RunningContainer): HealthStatus | null {
-    return this.#watches.get(box)?.status ?? null;
+  /** Returns the status as of the last evaluation. Null if the container has no health check. */
+  statusOf(container: RunningContainer): HealthStatus | null {
+    return this.#states.get(container)?.status ?? null;
   }
 
-  /** `{{json .State.Health}}` */
-  detailsOf(box: RunningContainer): object | null {
-    const watch = this.#watches.get(box);
-    if (watch === undefined) return null;
-    const { status: Status, failingStreak: FailingStreak, last } = watch;
+  /** Returns the value of `{{json .State.Health}}`. Null if the container has no health check. */
+  detailsOf(container: RunningContainer): object | null {
+    const state = this.#states.get(container);
+    if (state === undefined) return null;
+    const { status: Status, failingStreak: FailingStreak, last } = state;
     const Log = last === null ? [] : [{ ExitCode: last.exitCode, Output: last.output }];
     return { Status, FailingStreak, Log };
   }
 
-  #now(): Due {
-    const { nowMs, play } = this.#site;
-    if (this.#copy?.atMs !== nowMs) this.#copy = { atMs: nowMs, world: play.cluster.world.fork() };
-    return this.#copy;
+  #snapshot(): PendingCheck {
+    const { nowMs, play } = this.#runtime;
+    if (this.#latestSnapshot?.atMs !== nowMs)
+      this.#latestSnapshot = { atMs: nowMs, world: play.cluster.world.fork() };
+    return this.#latestSnapshot;
   }
 
-  /** Time has passed. */
+  /** Notes container starts, stops and pauses, and queues the checks that are due. Call as time advances. */
   tick(): void {
-    const { nowMs } = this.#site;
-    for (const [box, watch] of this.#watches) {
-      const isRunning = this.#site.isRunning(box);
-      if (!isRunning || box.isPaused) {
-        Object.assign(watch, { isOn: false, wasPaused: isRunning, status: 'unhealthy', due: [] });
-      } else if (!watch.isOn) {
-        if (!watch.wasPaused)
-          Object.assign(watch, { status: 'starting', failingStreak: 0, startedMs: nowMs });
-        watch.isOn = true;
-        watch.nextMs = nowMs + this.#waitMs(watch);
-      } else if (nowMs >= watch.nextMs) {
-        // Older ones do not count any more, whatever came of them.
-        watch.due = [...watch.due, this.#now()].slice(-watch.check.retries);
-        watch.nextMs = nowMs + this.#waitMs(watch) + (this.#site.isFrozen(box) ? watch.check.timeoutMs : 0);
+    const { nowMs } = this.#runtime;
+    for (const [container, state] of this.#states) {
+      const isRunning = this.#runtime.isRunning(container);
+      if (!isRunning || container.isPaused) {
+        Object.assign(state, { isActive: false, wasPaused: isRunning, status: 'unhealthy', pending: [] });
+      } else if (!state.isActive) {
+        if (!state.wasPaused)
+          Object.assign(state, { status: 'starting', failingStreak: 0, startedMs: nowMs });
+        state.isActive = true;
+        state.nextMs = nowMs + this.#intervalMs(state);
+      } else if (nowMs >= state.nextMs) {
+        // Only the last `retries` checks can affect the status.
+        state.pending = [...state.pending, this.#snapshot()].slice(-state.check.retries);
+        state.nextMs =
+          nowMs + this.#intervalMs(state) + (this.#runtime.isFrozen(container) ? state.check.timeoutMs : 0);
       }
     }
   }
 
-  #waitMs({ status, startedMs, check }: Watch): number {
-    const isEarly = status === 'starting' && this.#site.nowMs - startedMs < check.startPeriodMs;
-    return isEarly ? check.startIntervalMs : check.intervalMs;
+  #intervalMs({ status, startedMs, check }: HealthState): number {
+    const isInStartPeriod = status === 'starting' && this.#runtime.nowMs - startedMs < check.startPeriodMs;
+    return isInStartPeriod ? check.startIntervalMs : check.intervalMs;
   }
 
-  /** Makes the checks that are due, the last first: one that goes well says all. */
+  /**
+   * Evaluates the queued checks, newest first, stopping at the first success, which makes older results
+   * irrelevant.
+   */
   async look(): Promise<void> {
-    for (const [box, watch] of this.#watches) {
-      const { due } = watch;
-      const results: [Due, ProbeResult][] = [];
-      const open: Due[] = [];
-      for (const each of due.toReversed()) {
-        const result = await this.#probe(box, watch.check, each.world);
-        if (each.atMs + result.tookMs > this.#site.nowMs) open.unshift(each);
+    for (const [container, state] of this.#states) {
+      const { pending } = state;
+      const results: [PendingCheck, ProbeResult][] = [];
+      const unfinished: PendingCheck[] = [];
+      for (const each of pending.toReversed()) {
+        const result = await this.#probe(container, state.check, each.world);
+        if (each.atMs + result.tookMs > this.#runtime.nowMs) unfinished.unshift(each);
         else {
           results.unshift([each, result]);
           if (result.exitCode === 0) break;
         }
       }
-      for (const [{ atMs }, result] of results) this.#take(watch, atMs, result);
-      watch.due = open;
+      for (const [{ atMs }, result] of results) this.#applyResult(state, atMs, result);
+      state.pending = unfinished;
     }
   }
 
-  #take(watch: Watch, atMs: number, result: ProbeResult): void {
-    const { check, startedMs } = watch;
-    watch.last = result;
+  #applyResult(state: HealthState, atMs: number, result: ProbeResult): void {
+    const { check, startedMs } = state;
+    state.last = result;
     if (result.exitCode === 0) {
-      watch.status = 'healthy';
-      watch.failingStreak = 0;
+      state.status = 'healthy';
+      state.failingStreak = 0;
       return;
     }
-    if (watch.status === 'starting' && atMs - startedMs < check.startPeriodMs) return;
-    watch.failingStreak++;
-    if (watch.failingStreak >= check.retries) watch.status = 'unhealthy';
+    if (state.status === 'starting' && atMs - startedMs < check.startPeriodMs) return;
+    state.failingStreak++;
+    if (state.failingStreak >= check.retries) state.status = 'unhealthy';
   }
 }

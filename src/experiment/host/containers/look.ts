@@ -1,11 +1,11 @@
-/** The cluster at an instant, as far as a document may speak of it. */
+/** A snapshot of the cluster state that a runbook can make claims about. */
 import { type RedisState, redisView } from '../../../../models/redis/index.ts';
 import { currentMaster, processOf } from '../../../simulation/run/roles.ts';
 import type { DockerRuntime } from './site.ts';
 
 export interface NodeLook {
   readonly isUp: boolean;
-  /** Null: it is down, or a Sentinel. */
+  /** Null if the node is down, still starting, or a Sentinel. */
   readonly role: 'master' | 'replica' | null;
   readonly link: 'up' | 'down' | null;
   readonly keys: number;
@@ -13,7 +13,7 @@ export interface NodeLook {
 
 export interface Look {
   readonly atMs: number;
-  /** Name of a master → the node that most Sentinels name. */
+  /** Master name → the node that most Sentinels report as master. */
   readonly masters: ReadonlyMap<string, string>;
   readonly nodes: ReadonlyMap<string, NodeLook>;
 }
@@ -28,22 +28,25 @@ export function mastersOf({ play, deployment }: DockerRuntime): Map<string, stri
   return masters;
 }
 
-function lookAt(site: DockerRuntime, name: string): NodeLook {
-  const { status, state } = processOf(site.play.cluster, name);
+function serverSnapshotOf(runtime: DockerRuntime, name: string): NodeLook {
+  const { status, state } = processOf(runtime.play.cluster, name);
   if (status === 'down' || status === 'booting')
     return { isUp: status === 'booting', role: null, link: null, keys: 0 };
   const { role, link, keys } = redisView(state as RedisState);
   return { isUp: true, role, link, keys };
 }
 
-export function lookOf(site: DockerRuntime): Look {
-  const { redis, sentinels } = site.deployment;
-  const others = sentinels.map(
-    ({ name }) => [name, { isUp: site.isUp(name), role: null, link: null, keys: 0 }] as const,
+export function lookOf(runtime: DockerRuntime): Look {
+  const { redis, sentinels } = runtime.deployment;
+  const sentinelEntries = sentinels.map(
+    ({ name }) => [name, { isUp: runtime.isUp(name), role: null, link: null, keys: 0 }] as const,
   );
   return {
-    atMs: site.nowMs,
-    masters: mastersOf(site),
-    nodes: new Map([...redis.map(({ name }) => [name, lookAt(site, name)] as const), ...others]),
+    atMs: runtime.nowMs,
+    masters: mastersOf(runtime),
+    nodes: new Map([
+      ...redis.map(({ name }) => [name, serverSnapshotOf(runtime, name)] as const),
+      ...sentinelEntries,
+    ]),
   };
 }

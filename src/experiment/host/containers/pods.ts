@@ -1,4 +1,4 @@
-/** The pods of a Helm chart, as containers whose data is on volumes of their own. */
+/** Represents the pods of a Helm chart as containers, each with its own data volume. */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../../input/compose/project.ts';

@@ -1,20 +1,23 @@
-/** Which programs an image has. */
+/** Decides which programs are installed in a Redis image. */
 import type { Image } from '../../../input/docker/image.ts';
 
-/** What busybox has, and Debian's small images have not. */
-const IN_ALPINE =
+/** Programs that BusyBox (Alpine) provides and Debian's slim images lack. */
+const ALPINE_ONLY =
   /^(?:ping|nc|ps|top|vi|wget|nslookup|ip|ifconfig|pidof|pgrep|killall|pkill|free|less|watch|telnet)$/;
-/** What neither of them has. */
-const NOWHERE =
+/** Programs that neither the Alpine nor the Debian images have. */
+const NOT_INSTALLED =
   /^(?:curl|vim|nano|python3?|node|dig|jq|tcpdump|ss|netstat|sudo|systemctl|journalctl|tc|iptables|docker|redis-commander)$/;
 
-const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
+const basenameOf = (program: string): string => program.slice(program.lastIndexOf('/') + 1);
 
-/** An image that is not known, or that others built, may have everything. */
-export function hasProgram(image: Image | null, word: string): boolean {
-  const name = nameOf(word);
+/**
+ * Whether an image has a program. Unknown, custom-built and non-Redis images are assumed to have every
+ * program.
+ */
+export function hasProgram(image: Image | null, program: string): boolean {
+  const name = basenameOf(program);
   if (image === null || image.steps.length > 0 || image.server === null) return true;
   if (name === 'bash') return !image.isAlpine;
-  if (IN_ALPINE.test(name)) return image.isAlpine;
-  return !NOWHERE.test(name);
+  if (ALPINE_ONLY.test(name)) return image.isAlpine;
+  return !NOT_INSTALLED.test(name);
 }

@@ -1,14 +1,16 @@
-/** Docker's restart policies: which containers it starts again, and when. */
+/** Docker's restart policies: which exited containers are restarted, and when. */
 import type { Restarts, RunningContainer } from './box.ts';
 
-/** Docker starts it again after so long, twice as long each time, until it has run for a while. */
-const FIRST_MS = 100;
-const LONGEST_MS = 60_000;
-const RAN_WELL_MS = 10_000;
+/**
+ * Docker's back-off: the delay doubles with each restart up to a maximum, and resets after 10 s of uptime.
+ */
+const INITIAL_DELAY_MS = 100;
+const MAX_DELAY_MS = 60_000;
+const RESET_AFTER_MS = 10_000;
 
-export const noRestarts = (): Restarts => ({ count: 0, waitMs: FIRST_MS, atMs: null });
+export const noRestarts = (): Restarts => ({ count: 0, waitMs: INITIAL_DELAY_MS, atMs: null });
 
-function isStartedAgain({
+function shouldRestart({
   service,
   isStoppedByHand,
   isRemoved,
@@ -20,12 +22,12 @@ function isStartedAgain({
   return name !== 'on-failure' || (exitCode !== 0 && (retriesMax === 0 || restarts.count < retriesMax));
 }
 
-/** It has ended. */
-export function planRestart(box: RunningContainer, nowMs: number): void {
-  if (!isStartedAgain(box)) return;
-  const { restarts } = box;
-  if (nowMs - box.startedMs >= RAN_WELL_MS) restarts.waitMs = FIRST_MS;
+/** Schedules the restart of a container that has just exited, if its policy calls for one. */
+export function planRestart(container: RunningContainer, nowMs: number): void {
+  if (!shouldRestart(container)) return;
+  const { restarts } = container;
+  if (nowMs - container.startedMs >= RESET_AFTER_MS) restarts.waitMs = INITIAL_DELAY_MS;
   restarts.atMs = nowMs + restarts.waitMs;
-  restarts.waitMs = Math.min(2 * restarts.waitMs, LONGEST_MS);
+  restarts.waitMs = Math.min(2 * restarts.waitMs, MAX_DELAY_MS);
   restarts.count++;
 }

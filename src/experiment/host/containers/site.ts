@@ -1,4 +1,7 @@
-/** Where a document is rehearsed: a cluster in time, and the containers that it runs in. */
+/**
+ * The simulated Docker daemon: starts, stops and pauses containers on top of a simulation, and advances its
+ * time.
+ */
 
 import { machineMemory, type RedisState } from '../../../../models/redis/index.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
@@ -11,41 +14,44 @@ import type { RunningContainer } from './box.ts';
 import type { Boxes } from './boxes.ts';
 import { noRestarts, planRestart } from './restarts.ts';
 
-/** How often somebody looks whether a container has ended: Docker hears it at once, and takes a moment to start it again. */
-const LOOK_US = 250_000;
-/** How exactly somebody sees that something is so. */
-const STEP_US = 50_000;
-/** What a command of Docker's takes. */
-const COMMAND_US = 100_000;
+/**
+ * Interval for polling container states. Real Docker sees an exit at once, but also needs a moment to
+ * restart.
+ */
+const POLL_INTERVAL_US = 250_000;
+/** Time step when waiting for a condition. */
+const WAIT_STEP_US = 50_000;
+/** Duration of a Docker command. */
+const COMMAND_DURATION_US = 100_000;
 
-/** Of a process that SIGKILL ended: 128 and the number of the signal. */
-const KILLED = 137;
+/** Exit code of a process killed by SIGKILL: 128 + 9. */
+const SIGKILL_EXIT_CODE = 137;
 
 export class DockerRuntime {
   readonly play: Simulation;
   readonly project: ComposeProject | null;
-  readonly boxes: readonly RunningContainer[];
-  /** Called when a server is about to start, often while time passes, and when it has passed. */
+  readonly containers: readonly RunningContainer[];
+  /** Callbacks: before a node starts, after each poll, and after each advance of time. */
   onStart: (node: string) => void = () => {};
   onLook: () => void = () => {};
   onPassed: () => void = () => {};
 
-  constructor(play: Simulation, { project, boxes }: Boxes) {
-    this.play = play;
+  constructor(simulation: Simulation, { project, containers }: Boxes) {
+    this.play = simulation;
     this.project = project;
-    this.boxes = boxes;
+    this.containers = containers;
   }
 
   get deployment(): Deployment {
     return this.play.cluster.scenario.deployment;
   }
 
-  /** In ms after time zero. */
+  /** Milliseconds since time zero. */
   get nowMs(): number {
     return this.play.nowUs / 1000;
   }
 
-  /** What Docker calls a volume of the deployment. */
+  /** Maps a volume's name in the Compose file to its name in Docker. */
   volumeName(volume: string): string {
     return this.project?.volumeNames.get(volume) ?? volume;
   }
@@ -58,18 +64,20 @@ export class DockerRuntime {
     return processOf(this.play.cluster, node).status !== 'down';
   }
 
-  isRunning(box: RunningContainer): boolean {
-    if (box.isRemoved) return false;
-    return box.nodes.length === 0 ? box.status === 'running' : box.nodes.some((node) => this.isUp(node));
+  isRunning(container: RunningContainer): boolean {
+    if (container.isRemoved) return false;
+    return container.nodes.length === 0
+      ? container.status === 'running'
+      : container.nodes.some((node) => this.isUp(node));
   }
 
-  /** A server that hangs answers nobody. */
+  /** Whether a process in the container is paused and so does not respond. */
   isFrozen({ nodes }: RunningContainer): boolean {
     return nodes.some((node) => processOf(this.play.cluster, node).status === 'stopped');
   }
 
-  boxOf(node: string): RunningContainer | undefined {
-    return this.boxes.find(({ nodes }) => nodes.includes(node));
+  containerOf(node: string): RunningContainer | undefined {
+    return this.containers.find(({ nodes }) => nodes.includes(node));
   }
 
   stateOf(node: string): RedisState | null {
@@ -77,36 +85,39 @@ export class DockerRuntime {
     return process.status === 'down' ? null : (process.state as RedisState);
   }
 
-  /** Lets time pass; containers that end by themselves are started again as their policy says. */
+  /** Advances simulated time, restarting containers that exit as their restart policies require. */
   pass(us: number): void {
     const untilUs = this.play.nowUs + us;
     while (this.play.nowUs < untilUs) {
-      this.play.runTo(Math.min(untilUs, this.play.nowUs + LOOK_US));
-      this.#look();
+      this.play.runTo(Math.min(untilUs, this.play.nowUs + POLL_INTERVAL_US));
+      this.#poll();
     }
     this.onPassed();
   }
 
-  #look(): void {
-    for (const box of this.boxes) {
-      const isTooBig = this.#memoryOf(box) > box.memoryBytes;
-      if (isTooBig) this.do({ do: 'kill', target: box.nodes });
-      const isRunning = this.isRunning(box);
-      const { restarts } = box;
+  #poll(): void {
+    for (const container of this.containers) {
+      const isOverLimit = this.#memoryOf(container) > container.memoryBytes;
+      if (isOverLimit) this.do({ do: 'kill', target: container.nodes });
+      const isRunning = this.isRunning(container);
+      const { restarts } = container;
       if (isRunning) restarts.atMs = null;
-      if (isRunning !== box.wasRunning) {
-        box.wasRunning = isRunning;
-        if (isRunning) box.startedMs = this.nowMs;
-        else this.#ended(box, isTooBig);
+      if (isRunning !== container.wasRunning) {
+        container.wasRunning = isRunning;
+        if (isRunning) container.startedMs = this.nowMs;
+        else this.#handleExit(container, isOverLimit);
       } else if (restarts.atMs !== null && this.nowMs >= restarts.atMs) {
         restarts.atMs = null;
-        this.#begin(box);
+        this.#launch(container);
       }
     }
     this.onLook();
   }
 
-  /** Nobody asks for it where there is no limit. */
+  /**
+   * Returns the memory used by the container's Redis servers, in bytes. Returns 0 without measuring if there
+   * is no limit.
+   */
   #memoryOf({ nodes, memoryBytes }: RunningContainer): number {
     if (memoryBytes === Number.POSITIVE_INFINITY) return 0;
     const states = this.deployment.redis
@@ -115,91 +126,99 @@ export class DockerRuntime {
     return states.reduce((sum, state) => sum + (state === null ? 0 : machineMemory(state)), 0);
   }
 
-  /** It counts as running at once: it may end again before anybody looks. */
-  #begin(box: RunningContainer): void {
-    box.wasRunning = true;
-    box.startedMs = this.nowMs;
-    this.startNodes(box.nodes);
+  /** Starts a container and marks it as running at once, so that an exit before the next poll is noticed. */
+  #launch(container: RunningContainer): void {
+    container.wasRunning = true;
+    container.startedMs = this.nowMs;
+    this.startNodes(container.nodes);
   }
 
-  #ended(box: RunningContainer, isOutOfMemory: boolean): void {
-    box.isOutOfMemory = isOutOfMemory;
-    if (box.nodes.length > 0 && !box.isStoppedByHand) box.exitCode = this.#statusOf(box);
-    box.endedMs = this.nowMs;
-    planRestart(box, this.nowMs);
+  #handleExit(container: RunningContainer, isOutOfMemory: boolean): void {
+    container.isOutOfMemory = isOutOfMemory;
+    if (container.nodes.length > 0 && !container.isStoppedByHand)
+      container.exitCode = this.#exitCodeOf(container);
+    container.endedMs = this.nowMs;
+    planRestart(container, this.nowMs);
   }
 
-  /** A process that ends by itself says with which status; one that was killed says nothing. */
-  #statusOf({ nodes, startedMs }: RunningContainer): number {
+  /**
+   * Returns the exit code from the last `exited` event since the start, or 137 for a killed process, which
+   * emits none.
+   */
+  #exitCodeOf({ nodes, startedMs }: RunningContainer): number {
     const { recorder, zeroUs } = this.play;
     const last = recorder.announcements.findLast(
       ({ node, event, atUs }) =>
         event === 'exited' && nodes.includes(node) && atUs - zeroUs >= startedMs * 1000,
     );
-    return last === undefined ? KILLED : Number(last.message);
+    return last === undefined ? SIGKILL_EXIT_CODE : Number(last.message);
   }
 
   passCommand(): void {
-    this.pass(COMMAND_US);
+    this.pass(COMMAND_DURATION_US);
   }
 
-  /** Lets time pass until something is so; false: it never was. */
-  passUntil(isSo: () => boolean, longestMs: number): boolean {
-    const untilUs = this.play.nowUs + longestMs * 1000;
-    while (!isSo() && this.play.nowUs < untilUs) this.pass(STEP_US);
-    return isSo();
+  /** Advances time until a condition holds. Returns false if the timeout expires first. */
+  passUntil(condition: () => boolean, timeoutMs: number): boolean {
+    const untilUs = this.play.nowUs + timeoutMs * 1000;
+    while (!condition() && this.play.nowUs < untilUs) this.pass(WAIT_STEP_US);
+    return condition();
   }
 
-  do(verb: Action): void {
-    this.play.do(verb);
+  do(action: Action): void {
+    this.play.do(action);
   }
 
-  /** What `docker stop` does, and how long it takes. */
-  stop(boxes: readonly RunningContainer[], graceMs: number | null): void {
-    const running = boxes.filter((box) => this.isRunning(box));
-    for (const { restarts } of boxes) restarts.atMs = null;
-    for (const box of running) {
-      this.unpause(box);
-      box.isStoppedByHand = true;
-      box.status = 'exited';
-      box.exitCode = 0;
+  /**
+   * Stops containers like `docker stop` and advances time until they exit. A null `graceMs` means the
+   * service's own.
+   */
+  stop(containers: readonly RunningContainer[], graceMs: number | null): void {
+    const running = containers.filter((container) => this.isRunning(container));
+    for (const { restarts } of containers) restarts.atMs = null;
+    for (const container of running) {
+      this.unpause(container);
+      container.isStoppedByHand = true;
+      container.status = 'exited';
+      container.exitCode = 0;
     }
-    const nodes = running.flatMap((box) => box.nodes).filter((node) => this.isUp(node));
+    const nodes = running.flatMap((container) => container.nodes).filter((node) => this.isUp(node));
     if (nodes.length > 0) this.do({ do: 'stop', target: nodes });
-    const ended = () => nodes.every((node) => !this.isUp(node));
+    const haveExited = () => nodes.every((node) => !this.isUp(node));
     const fromMs = this.nowMs;
-    if (graceMs !== null && !this.passUntil(ended, graceMs)) {
-      for (const box of running) if (this.isRunning(box)) box.exitCode = KILLED;
+    if (graceMs !== null && !this.passUntil(haveExited, graceMs)) {
+      for (const container of running) if (this.isRunning(container)) container.exitCode = SIGKILL_EXIT_CODE;
       this.do({ do: 'kill', target: nodes });
     }
-    this.passUntil(ended, 60 * 1000);
-    for (const box of running)
-      if (box.nodes.length > 0 && this.nowMs - fromMs >= box.service.stopGraceMs) box.exitCode = KILLED;
+    this.passUntil(haveExited, 60 * 1000);
+    for (const container of running)
+      if (container.nodes.length > 0 && this.nowMs - fromMs >= container.service.stopGraceMs)
+        container.exitCode = SIGKILL_EXIT_CODE;
     this.passCommand();
   }
 
-  kill(boxes: readonly RunningContainer[]): void {
-    const nodes = boxes.flatMap((box) => box.nodes).filter((node) => this.isUp(node));
-    for (const box of boxes) {
-      this.unpause(box);
-      box.restarts.atMs = null;
-      box.isStoppedByHand = true;
-      box.status = 'exited';
-      box.exitCode = KILLED;
+  kill(containers: readonly RunningContainer[]): void {
+    const nodes = containers.flatMap((container) => container.nodes).filter((node) => this.isUp(node));
+    for (const container of containers) {
+      this.unpause(container);
+      container.restarts.atMs = null;
+      container.isStoppedByHand = true;
+      container.status = 'exited';
+      container.exitCode = SIGKILL_EXIT_CODE;
     }
     if (nodes.length > 0) this.do({ do: 'kill', target: nodes });
     this.passCommand();
   }
 
-  start(boxes: readonly RunningContainer[]): void {
-    for (const box of boxes) {
-      const isUp = this.isRunning(box);
-      box.isRemoved = false;
-      box.isStoppedByHand = false;
-      box.status = 'running';
+  start(containers: readonly RunningContainer[]): void {
+    for (const container of containers) {
+      const isUp = this.isRunning(container);
+      container.isRemoved = false;
+      container.isStoppedByHand = false;
+      container.status = 'running';
       if (isUp) continue;
-      Object.assign(box.restarts, noRestarts());
-      this.#begin(box);
+      Object.assign(container.restarts, noRestarts());
+      this.#launch(container);
     }
     this.passCommand();
   }
@@ -210,23 +229,23 @@ export class DockerRuntime {
     if (nodes.length > 0) this.do({ do: 'start', target: nodes });
   }
 
-  /** What a node had on its disk is gone. */
+  /** Resets a node's disk to its initial content. */
   forget(node: string): void {
     const { cluster } = this.play;
     const { behaviour, spec } = cluster.world.plan.programs[cluster.processByName.get(node)!]!;
     processOf(cluster, node).disk = behaviour.format(spec);
   }
 
-  pause(box: RunningContainer): void {
-    box.isPaused = true;
-    const nodes = box.nodes.filter((node) => this.isUp(node));
+  pause(container: RunningContainer): void {
+    container.isPaused = true;
+    const nodes = container.nodes.filter((node) => this.isUp(node));
     if (nodes.length > 0) this.do({ do: 'pause', target: nodes, forUs: null });
   }
 
-  unpause(box: RunningContainer): void {
-    if (!box.isPaused) return;
-    box.isPaused = false;
-    if (box.nodes.length > 0) this.do({ do: 'resume', target: box.nodes });
+  unpause(container: RunningContainer): void {
+    if (!container.isPaused) return;
+    container.isPaused = false;
+    if (container.nodes.length > 0) this.do({ do: 'resume', target: container.nodes });
   }
 }
 

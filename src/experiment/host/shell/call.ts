@@ -1,4 +1,4 @@
-/** A command as it is typed somewhere in the simulation, and what comes back. */
+/** The interface of a simulated shell command, with helpers for building results and parsing options. */
 import type { IFileSystem } from 'just-bash/browser';
 
 export interface Answer {
@@ -8,21 +8,21 @@ export interface Answer {
 }
 
 export interface Call {
-  /** Without the name of the command. */
+  /** The arguments, without the command name. */
   readonly args: readonly string[];
   readonly stdin: string;
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
   readonly fs: IFileSystem;
-  /** A person reads what it prints. */
-  readonly isShown: boolean;
-  /** A person types into it. */
-  readonly isTyped: boolean;
-  /** The shell looks at how it ends: a condition. */
-  readonly isAsked: boolean;
-  /** Runs a text in the shell that it was called from. */
+  /** True if stdout goes to a terminal, not to a pipe or file. */
+  readonly isStdoutTty: boolean;
+  /** True if stdin is a terminal. */
+  readonly isStdinTty: boolean;
+  /** True if the script tests the exit code: in an `if`, `while` or `until` condition, or before `||`. */
+  readonly isCondition: boolean;
+  /** Runs a script in the calling shell. */
   run(text: string, stdin?: string): Promise<Answer>;
-  /** What the shell's own command of this name does. */
+  /** Runs the shell's built-in command of the same name. */
   original(args: readonly string[]): Promise<Answer>;
 }
 
@@ -36,50 +36,53 @@ export function failed(message: string, exitCode = 1): Answer {
   return { stdout: '', stderr: `${message}\n`, exitCode };
 }
 
-/** What went well and what did not, of one command on several things. */
-export function together(answers: readonly Answer[]): Answer {
+/** Combines the results of one command on several targets. The exit code is the first nonzero one. */
+export function together(results: readonly Answer[]): Answer {
   return {
-    stdout: answers.map(({ stdout }) => stdout).join(''),
-    stderr: answers.map(({ stderr }) => stderr).join(''),
-    exitCode: answers.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
+    stdout: results.map(({ stdout }) => stdout).join(''),
+    stderr: results.map(({ stderr }) => stderr).join(''),
+    exitCode: results.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
   };
 }
 
 export interface Options {
-  /** Option without its hyphens → its last value; `true` where it has none. */
+  /** Option name without hyphens → its last value, or the string `true` for a flag. */
   readonly given: ReadonlyMap<string, string>;
   readonly all: readonly (readonly [string, string])[];
   readonly rest: readonly string[];
 }
 
-/** `-it`, `-n 5`, `--name=x`, up to the first word that is no option. `values`: names of those that are followed by a value. */
-export function readOptions(args: readonly string[], values: string, anywhere = false): Options {
-  const valued = new Set(values.split(' '));
+/**
+ * Parses options such as `-it`, `-n 5` and `--name=x`. `valueOptions` lists those that take a value,
+ * separated by spaces. Parsing stops at the first operand unless `anywhere` is set.
+ */
+export function readOptions(args: readonly string[], valueOptions: string, anywhere = false): Options {
+  const takesValue = new Set(valueOptions.split(' '));
   const all: [string, string][] = [];
   const rest: string[] = [];
-  for (let at = 0; at < args.length; at++) {
-    const word = args[at]!;
-    const long = /^--([\w-]+)(?:=(.*))?$/s.exec(word);
-    if (word === '--') {
-      rest.push(...args.slice(at + 1));
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index]!;
+    const long = /^--([\w-]+)(?:=(.*))?$/s.exec(arg);
+    if (arg === '--') {
+      rest.push(...args.slice(index + 1));
       break;
     }
     if (long !== null) {
       const [, name = '', value] = long;
-      all.push([name, value ?? (valued.has(name) ? (args[++at] ?? '') : 'true')]);
-    } else if (/^-[a-zA-Z]/.test(word)) {
-      for (let letter = 1; letter < word.length; letter++) {
-        const name = word[letter]!;
-        if (!valued.has(name)) all.push([name, 'true']);
+      all.push([name, value ?? (takesValue.has(name) ? (args[++index] ?? '') : 'true')]);
+    } else if (/^-[a-zA-Z]/.test(arg)) {
+      for (let letter = 1; letter < arg.length; letter++) {
+        const name = arg[letter]!;
+        if (!takesValue.has(name)) all.push([name, 'true']);
         else {
-          const glued = word.slice(letter + 1).replace(/^=/, '');
-          all.push([name, glued === '' ? (args[++at] ?? '') : glued]);
+          const attachedValue = arg.slice(letter + 1).replace(/^=/, '');
+          all.push([name, attachedValue === '' ? (args[++index] ?? '') : attachedValue]);
           break;
         }
       }
-    } else if (anywhere) rest.push(word);
+    } else if (anywhere) rest.push(arg);
     else {
-      rest.push(...args.slice(at));
+      rest.push(...args.slice(index));
       break;
     }
   }

@@ -1,6 +1,7 @@
 /**
- * Commands cannot see what stands around them: whether somebody reads what they print, or only asks how they end. So their calls
- * get that as variables, and each statement is preceded by a mark in the outputs that tells its line.
+ * Instruments the syntax tree of a shell script. A command cannot see whether it is piped or used as a
+ * condition, so each call gets this context as environment variables. Each statement is also preceded by a
+ * command that prints a marker with its line number, so that the output can be split by line.
  */
 import type { Bash } from 'just-bash/browser';
 
@@ -9,27 +10,27 @@ type Script = Parameters<Plugin['transform']>[0]['ast'];
 type Statement = Script['statements'][number];
 type Command = Statement['pipelines'][number]['commands'][number];
 
-/** Printed with the number of a line. */
+/** Name of the command that prints a line marker. */
 export const MARK = 'line-of-the-document';
-/** What `while true` asks instead. */
+/** Name of the command that replaces the condition of `while true`, so that the loop ends. */
 export const WATCHING = 'has-not-seen-enough';
 
-/** What holds for a call and for all that it calls. */
-interface Around {
-  /** Somebody else reads what it prints. */
+/** The context of a command, inherited by all commands that it calls. */
+interface CallContext {
+  /** Stdout goes to a pipe, a file or a command substitution. */
   readonly isPiped: boolean;
-  /** It reads what somebody else prints. */
-  readonly isFed: boolean;
-  /** Whoever calls it looks at how it ends. */
-  readonly isAsked: boolean;
+  /** Stdin comes from a pipe or a redirection. */
+  readonly hasStdin: boolean;
+  /** The script tests the exit code. */
+  readonly isCondition: boolean;
 }
 
-const ALONE: Around = { isPiped: false, isFed: false, isAsked: false };
+const DEFAULT_CONTEXT: CallContext = { isPiped: false, hasStdin: false, isCondition: false };
 
-export const VARIABLES: { readonly [Key in keyof Around]: string } = {
+export const VARIABLES: { readonly [Key in keyof CallContext]: string } = {
   isPiped: 'SIM_PIPED',
-  isFed: 'SIM_FED',
-  isAsked: 'SIM_ASKED',
+  hasStdin: 'SIM_FED',
+  isCondition: 'SIM_ASKED',
 };
 
 type Node = Readonly<Record<string, unknown>>;
@@ -38,7 +39,7 @@ const isNode = (value: unknown): value is Node => typeof value === 'object' && v
 
 const literal = (value: string) => ({ type: 'Word', parts: [{ type: 'Literal', value }] });
 
-/** Those change the shell itself, so that a variable before them would stay. */
+/** Shell built-ins. They get no context variables, because an assignment before a built-in would persist. */
 const BUILT_IN =
   /^(?:cd|export|local|readonly|declare|typeset|read|set|unset|eval|exit|return|shift|trap|source|\.|:|true|false|test|\[|break|continue|wait|alias|mapfile|getopts|let|shopt|exec|umask|type|command|echo|printf)$/;
 
@@ -47,102 +48,106 @@ function nameOf(command: Node): string | null {
   return parts.length === 1 && parts[0]!.type === 'Literal' ? String(parts[0]!.value) : null;
 }
 
-function hasOutputElsewhere({ redirections }: Node): boolean {
+function redirectsStdout({ redirections }: Node): boolean {
   return (redirections as Node[]).some(
     ({ operator, fd }) => /^&?>/.test(String(operator)) && (fd === null || fd === 1),
   );
 }
 
-function hasInput({ redirections }: Node): boolean {
+function redirectsStdin({ redirections }: Node): boolean {
   return (redirections as Node[]).some(({ operator }) => String(operator).startsWith('<'));
 }
 
-/** `while true`, `while :`, `while [ 1 ]`, `while ((1))` */
-function isEndless(condition: unknown): boolean {
+/** Whether a loop condition is always true: `while true`, `while :`, `while [ 1 ]`, `while ((1))`. */
+function isAlwaysTrue(condition: unknown): boolean {
   const text = (condition as Node[]).map(({ sourceText }) => String(sourceText ?? '')).join(';');
   return /^\s*(?:true|:|\[+\s*(?:1|true)\s*\]+|\(\(\s*1\s*\)\))\s*$/.test(text);
 }
 
-class Marker {
-  readonly #watching: readonly Statement[];
+class Instrumenter {
+  readonly #loopGuard: readonly Statement[];
 
-  constructor(watching: readonly Statement[]) {
-    this.#watching = watching;
+  constructor(loopGuard: readonly Statement[]) {
+    this.#loopGuard = loopGuard;
   }
 
-  /** Any part of a script, with everything in it. */
-  part(value: unknown, around: Around): unknown {
-    if (Array.isArray(value)) return value.map((item) => this.part(item, around));
+  /** Instruments any syntax node, or list of nodes, recursively. */
+  part(value: unknown, context: CallContext): unknown {
+    if (Array.isArray(value)) return value.map((item) => this.part(item, context));
     if (!isNode(value)) return value;
     switch (value.type) {
       case 'Statement':
-        return this.#statement(value, around);
+        return this.#statement(value, context);
       case 'Pipeline':
-        return this.#pipeline(value, around);
+        return this.#pipeline(value, context);
       case 'SimpleCommand':
-        return this.#command(value, around);
+        return this.#command(value, context);
       case 'CommandSubstitution':
       case 'ProcessSubstitution':
-        return { ...value, body: this.part(value.body, { ...ALONE, isPiped: true }) };
-      // Who calls it decides.
+        return { ...value, body: this.part(value.body, { ...DEFAULT_CONTEXT, isPiped: true }) };
+      // A function body gets its context from the caller at run time.
       case 'FunctionDef':
-        return { ...value, body: this.part(value.body, ALONE) };
+        return { ...value, body: this.part(value.body, DEFAULT_CONTEXT) };
       case 'While':
       case 'Until': {
-        const endless = value.type === 'While' && isEndless(value.condition);
-        const condition = endless ? this.#watching : this.part(value.condition, { ...around, isAsked: true });
-        return { ...value, condition, body: this.part(value.body, around) };
+        const isInfinite = value.type === 'While' && isAlwaysTrue(value.condition);
+        const condition = isInfinite
+          ? this.#loopGuard
+          : this.part(value.condition, { ...context, isCondition: true });
+        return { ...value, condition, body: this.part(value.body, context) };
       }
       case 'If': {
         const clauses = (value.clauses as Node[]).map(({ condition, body }) => ({
-          condition: this.part(condition, { ...around, isAsked: true }),
-          body: this.part(body, around),
+          condition: this.part(condition, { ...context, isCondition: true }),
+          body: this.part(body, context),
         }));
-        return { ...value, clauses, elseBody: this.part(value.elseBody, around) };
+        return { ...value, clauses, elseBody: this.part(value.elseBody, context) };
       }
       default:
-        return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, this.part(item, around)]));
+        return Object.fromEntries(
+          Object.entries(value).map(([key, item]) => [key, this.part(item, context)]),
+        );
     }
   }
 
-  /** Of `a && b` and `a || b` only the last one's end is not looked at. */
-  #statement(statement: Node, around: Around): Node {
+  /** Instruments a command list. A pipeline before `||` counts as a condition. */
+  #statement(statement: Node, context: CallContext): Node {
     const operators = statement.operators as string[];
     const pipelines = (statement.pipelines as Node[]).map((pipeline, index) =>
-      this.part(pipeline, operators[index] === '||' ? { ...around, isAsked: true } : around),
+      this.part(pipeline, operators[index] === '||' ? { ...context, isCondition: true } : context),
     );
-    // What runs in the background goes first here, and comes to an end.
+    // Background jobs run in the foreground, to completion.
     return { ...statement, pipelines, background: false };
   }
 
-  #pipeline(pipeline: Node, around: Around): Node {
+  #pipeline(pipeline: Node, context: CallContext): Node {
     const commands = pipeline.commands as Node[];
     const last = commands.length - 1;
     return {
       ...pipeline,
       commands: commands.map((command, index) =>
         this.part(command, {
-          ...around,
-          isPiped: around.isPiped || index < last,
-          isFed: around.isFed || index > 0,
+          ...context,
+          isPiped: context.isPiped || index < last,
+          hasStdin: context.hasStdin || index > 0,
         }),
       ),
     };
   }
 
-  #command(command: Node, around: Around): Node {
-    const inside = Object.fromEntries(
-      Object.entries(command).map(([key, item]) => [key, this.part(item, ALONE)]),
+  #command(command: Node, context: CallContext): Node {
+    const visited = Object.fromEntries(
+      Object.entries(command).map(([key, item]) => [key, this.part(item, DEFAULT_CONTEXT)]),
     );
     const name = nameOf(command);
-    if (command.name === null || (name !== null && BUILT_IN.test(name))) return inside;
-    const own: Around = {
-      isPiped: around.isPiped || hasOutputElsewhere(command),
-      isFed: around.isFed || hasInput(command),
-      isAsked: around.isAsked,
+    if (command.name === null || (name !== null && BUILT_IN.test(name))) return visited;
+    const commandContext: CallContext = {
+      isPiped: context.isPiped || redirectsStdout(command),
+      hasStdin: context.hasStdin || redirectsStdin(command),
+      isCondition: context.isCondition,
     };
-    const assignments = (Object.keys(own) as (keyof Around)[])
-      .filter((key) => own[key])
+    const assignments = (Object.keys(commandContext) as (keyof CallContext)[])
+      .filter((key) => commandContext[key])
       .map((key) => ({
         type: 'Assignment',
         name: VARIABLES[key],
@@ -150,60 +155,68 @@ class Marker {
         append: false,
         array: null,
       }));
-    return { ...inside, assignments: [...(inside.assignments as Node[]), ...assignments] };
+    return { ...visited, assignments: [...(visited.assignments as Node[]), ...assignments] };
   }
 }
 
-/** Gives each statement a mark with its line, which is looked for in the text from the last one on. */
-function withLines(
+/**
+ * Inserts a line marker before each statement. The line is found by searching the source from the previous
+ * match on.
+ */
+function withLineMarkers(
   script: Script,
   { text, stepFunctions }: Source,
   markOf: (line: number) => Statement,
 ): Script {
   const lines = text.split('\n').map((line) => line.trim());
-  let at = 0;
+  let lineIndex = 0;
   const lineOf = ({ sourceText = '' }: Statement): number => {
     const first = sourceText.trim().split('\n')[0]!.trim();
-    const found = lines.findIndex((line, index) => index >= at && first !== '' && line.includes(first));
-    if (found >= 0) at = found;
-    return at + 1;
+    const matchIndex = lines.findIndex(
+      (line, index) => index >= lineIndex && first !== '' && line.includes(first),
+    );
+    if (matchIndex >= 0) lineIndex = matchIndex;
+    return lineIndex + 1;
   };
-  const bodyOf = (command: Command): Command => {
+  const markFunctionBody = (command: Command): Command => {
     if (command.type !== 'FunctionDef' || !stepFunctions.has(command.name) || command.body.type !== 'Group')
       return command;
-    return { ...command, body: { ...command.body, body: marked(command.body.body) } };
+    return { ...command, body: { ...command.body, body: markStatements(command.body.body) } };
   };
-  const marked = (statements: readonly Statement[]): Statement[] =>
+  const markStatements = (statements: readonly Statement[]): Statement[] =>
     statements.flatMap((statement) => {
       const line = lineOf(statement);
       const pipelines = statement.pipelines.map((pipeline) => ({
         ...pipeline,
-        commands: pipeline.commands.map(bodyOf),
+        commands: pipeline.commands.map(markFunctionBody),
       }));
       return [markOf(line), { ...statement, pipelines }];
     });
-  return { ...script, statements: marked(script.statements) };
+  return { ...script, statements: markStatements(script.statements) };
 }
 
 export interface Source {
   readonly text: string;
-  /** Functions whose statements are steps of their own. */
+  /** Names of the functions whose statements get line markers too. */
   readonly stepFunctions: ReadonlySet<string>;
 }
 
-/** `sourceOf`: what is typed; null: a script that it calls, which belongs to the line of its call. */
+/**
+ * Creates the instrumenting plugin. `sourceOf` returns the top-level input, or null for a nested script,
+ * which gets no markers because it belongs to the calling line.
+ */
 export function markScript(bash: Bash, sourceOf: () => Source | null): Plugin {
-  const watching = bash.transform(WATCHING).ast.statements;
+  const loopGuard = bash.transform(WATCHING).ast.statements;
   const mark = bash.transform(`${MARK} 0`).ast.statements[0]!;
   const markOf = (line: number): Statement =>
     JSON.parse(JSON.stringify(mark).replace('"value":"0"', `"value":"${line}"`)) as Statement;
-  const marker = new Marker(watching);
+  const instrumenter = new Instrumenter(loopGuard);
   return {
     name: 'marks',
     transform: ({ ast }) => {
       const source = sourceOf();
-      const plain = marker.part(ast, ALONE) as Script;
-      return { ast: source === null ? plain : withLines(plain, source, markOf) };
+      const instrumented = instrumenter.part(ast, DEFAULT_CONTEXT) as Script;
+      return { ast: source === null ? instrumented : withLineMarkers(instrumented, source, markOf) };
     },
   };
 }

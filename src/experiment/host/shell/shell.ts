@@ -1,4 +1,4 @@
-/** A shell somewhere in the simulation: bash in memory, whose commands act on the cluster. */
+/** An in-memory bash for the simulated host or a container, whose commands act on the simulated cluster. */
 import {
   Bash,
   type CommandContext,
@@ -10,7 +10,7 @@ import { quoted } from '../../../util/text/shellCommand.ts';
 import type { Answer, Call, Command } from './call.ts';
 import { MARK, markScript, type Source, VARIABLES } from './marks.ts';
 
-/** What a document may ask of it: people type dozens of commands, not thousands. */
+/** Execution limits that stop runaway scripts. Real runbooks run dozens of commands, not thousands. */
 const LIMITS = {
   maxCommandCount: 20_000,
   maxLoopIterations: 10_000,
@@ -21,14 +21,14 @@ const LIMITS = {
   maxExecutionTimeMs: 20_000,
 };
 
-/** Whoever is asked whether to go on says yes. */
-const CONSENT = 'y\n'.repeat(20);
+/** Default stdin, which answers yes to confirmation prompts. */
+const CONFIRMATIONS = 'y\n'.repeat(20);
 
-const PLAIN = new TextDecoder();
+const DECODER = new TextDecoder();
 
-/** Texts travel as bytes in a string. */
-function inputOf({ stdin }: CommandContext): string {
-  return PLAIN.decode(Uint8Array.from(String(stdin ?? ''), (letter) => letter.charCodeAt(0)));
+/** Decodes stdin, which the shell passes as a string with one character per byte, as UTF-8. */
+function decodeStdin({ stdin }: CommandContext): string {
+  return DECODER.decode(Uint8Array.from(String(stdin ?? ''), (char) => char.charCodeAt(0)));
 }
 
 export interface Place {
@@ -38,9 +38,9 @@ export interface Place {
   readonly commands: Readonly<Record<string, Command>>;
 }
 
-/** A line that was typed, with what it printed. */
+/** The output of one executed line. */
 export interface Said {
-  /** Of the text that ran, counted from 1. */
+  /** Line number in the executed text, starting at 1. */
   readonly line: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -50,56 +50,58 @@ export interface Ran extends Answer {
   readonly said: readonly Said[];
 }
 
-const NONE: Source['stepFunctions'] = new Set();
+const NO_STEP_FUNCTIONS: Source['stepFunctions'] = new Set();
 
-const BEGIN = '\u0001';
-const END = '\u0002';
+const MARKER_BEGIN = '\u0001';
+const MARKER_END = '\u0002';
 
-/** The outputs behind each mark. */
-function piecesOf(text: string): [line: number, text: string][] {
+/** Splits output at the line markers. */
+function splitAtMarkers(text: string): [line: number, text: string][] {
   return text
-    .split(BEGIN)
+    .split(MARKER_BEGIN)
     .slice(1)
     .map((piece) => {
-      const end = piece.indexOf(END);
+      const end = piece.indexOf(MARKER_END);
       return [Number(piece.slice(0, end)), piece.slice(end + 1)];
     });
 }
 
-const MARKS = new RegExp(`${BEGIN}\\d+${END}`, 'g');
+const MARKERS = new RegExp(`${MARKER_BEGIN}\\d+${MARKER_END}`, 'g');
 
-const withoutMarks = (text: string): string => text.replace(MARKS, '');
+const withoutMarkers = (text: string): string => text.replace(MARKERS, '');
 
 export class Shell {
-  readonly #place: Place;
+  readonly #options: Place;
   readonly #bash: Bash;
-  /** What is typed, while its statements are marked. */
+  /** The input being run, until the instrumenting plugin takes it. */
   #source: Source | null = null;
   #env: Record<string, string>;
   #cwd: string;
-  /** Functions that were defined so far, and what was exported. */
-  #kept = '';
-  /** Lines that stand before what is typed. */
-  #before = 0;
-  /** The line that runs. */
+  /**
+   * Function definitions, exports and positional arguments from earlier inputs, prepended to each new input.
+   */
+  #preamble = '';
+  /** Number of lines prepended to the current input. */
+  #preambleLines = 0;
+  /** Called with the line number when a line starts. */
   onLine: (line: number) => void = () => {};
 
-  constructor(place: Place) {
-    this.#place = place;
-    this.#env = { ...place.env };
-    this.#cwd = place.cwd;
-    const known = new Set<string>(getCommandNames());
-    const commands = Object.entries(place.commands).map(([name, command]) =>
-      defineCommand(name, async (args, context) => command(this.#callOf(args, context, known.has(name)))),
+  constructor(options: Place) {
+    this.#options = options;
+    this.#env = { ...options.env };
+    this.#cwd = options.cwd;
+    const builtins = new Set<string>(getCommandNames());
+    const commands = Object.entries(options.commands).map(([name, command]) =>
+      defineCommand(name, async (args, context) => command(this.#callOf(args, context, builtins.has(name)))),
     );
     const mark = defineCommand(MARK, async ([line = '0']) => {
-      if (Number(line) > this.#before) this.onLine(Number(line) - this.#before);
-      const text = `${BEGIN}${line}${END}`;
+      if (Number(line) > this.#preambleLines) this.onLine(Number(line) - this.#preambleLines);
+      const text = `${MARKER_BEGIN}${line}${MARKER_END}`;
       return { stdout: text, stderr: text, exitCode: 0 };
     });
     this.#bash = new Bash({
-      fs: place.fs,
-      cwd: place.cwd,
+      fs: options.fs,
+      cwd: options.cwd,
       env: this.#env,
       customCommands: [...commands, mark],
       executionLimits: LIMITS,
@@ -113,62 +115,69 @@ export class Shell {
     this.#bash.registerTransformPlugin(markScript(this.#bash, sourceOf));
   }
 
-  #callOf(args: readonly string[], context: CommandContext, isKnown: boolean): Call {
+  #callOf(args: readonly string[], context: CommandContext, hasBuiltin: boolean): Call {
     const env = context.exportedEnv ?? {};
-    const isTold = (name: string) => env[name] === '1';
-    const isFed = isTold(VARIABLES.isFed);
+    const isFlagSet = (name: string) => env[name] === '1';
+    const hasStdin = isFlagSet(VARIABLES.hasStdin);
     const { cwd, fs } = context;
     return {
       args,
-      stdin: isFed ? inputOf(context) : '',
+      stdin: hasStdin ? decodeStdin(context) : '',
       env,
       cwd,
       fs,
-      isShown: !isTold(VARIABLES.isPiped),
-      isTyped: !isFed || isTold('TYPED'),
-      isAsked: isTold(VARIABLES.isAsked),
+      isStdoutTty: !isFlagSet(VARIABLES.isPiped),
+      isStdinTty: !hasStdin || isFlagSet('TYPED'),
+      isCondition: isFlagSet(VARIABLES.isCondition),
       run: (text, stdin) => context.exec!(text, { cwd, env, ...(stdin === undefined ? {} : { stdin }) }),
-      original: (words) => (isKnown ? context.origCommand!([...words]) : context.exec!('false', { cwd })),
+      original: (builtinArgs) =>
+        hasBuiltin ? context.origCommand!([...builtinArgs]) : context.exec!('false', { cwd }),
     };
   }
 
-  /** What the next text finds in `$1`, `$2`, ... */
-  give(words: readonly string[]): void {
-    if (words.length > 0)
-      this.#kept = [`set -- ${words.map(quoted).join(' ')}`, this.#kept].filter(Boolean).join('\n');
+  /** Sets the positional parameters `$1`, `$2`, ... for later inputs. */
+  give(args: readonly string[]): void {
+    if (args.length > 0)
+      this.#preamble = [`set -- ${args.map(quoted).join(' ')}`, this.#preamble].filter(Boolean).join('\n');
   }
 
-  /** Runs a text as it is typed; the shell keeps its folder, variables and functions. */
-  async type(typed: string, stepFunctions: Source['stepFunctions'] = NONE): Promise<Ran> {
-    const text = withoutAliases(typed);
-    const kept = this.#kept;
-    const whole = kept === '' ? text : `${kept}\n${text}`;
-    const before = kept === '' ? 0 : kept.split('\n').length;
-    this.#before = before;
-    this.#source = { text: whole, stepFunctions };
-    const ran = await this.#run(whole, {
+  /** Runs input as in an interactive session: the working directory, variables and functions persist. */
+  async type(input: string, stepFunctions: Source['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<Ran> {
+    const text = aliasesToFunctions(input);
+    const preamble = this.#preamble;
+    const script = preamble === '' ? text : `${preamble}\n${text}`;
+    const preambleLines = preamble === '' ? 0 : preamble.split('\n').length;
+    this.#preambleLines = preambleLines;
+    this.#source = { text: script, stepFunctions };
+    const result = await this.#run(script, {
       rawScript: true,
       env: this.#env,
       cwd: this.#cwd,
-      stdin: CONSENT,
+      stdin: CONFIRMATIONS,
     });
-    const errors = piecesOf(ran.stderr);
-    const said = piecesOf(ran.stdout)
-      .map(([line, stdout], index) => ({ line: line - before, stdout, stderr: errors[index]?.[1] ?? '' }))
+    const errors = splitAtMarkers(result.stderr);
+    const lineOutputs = splitAtMarkers(result.stdout)
+      .map(([line, stdout], index) => ({
+        line: line - preambleLines,
+        stdout,
+        stderr: errors[index]?.[1] ?? '',
+      }))
       .filter(({ line }) => line > 0);
-    const { PWD = this.#cwd, ...env } = ran.env;
+    const { PWD = this.#cwd, ...env } = result.env;
     this.#cwd = PWD;
-    this.#env = Object.fromEntries(Object.entries(env).filter(([name]) => !NOT_KEPT.test(name)));
-    this.#kept = [kept, ...definitionsIn(text)].filter(Boolean).join('\n');
+    this.#env = Object.fromEntries(Object.entries(env).filter(([name]) => !TRANSIENT_VARIABLES.test(name)));
+    this.#preamble = [preamble, ...extractDefinitions(text)].filter(Boolean).join('\n');
     return {
-      said,
-      stdout: withoutMarks(ran.stdout),
-      stderr: withoutMarks(ran.stderr),
-      exitCode: ran.exitCode,
+      said: lineOutputs,
+      stdout: withoutMarkers(result.stdout),
+      stderr: withoutMarkers(result.stderr),
+      exitCode: result.exitCode,
     };
   }
 
-  /** What bash cannot cope with ends the line, not the rehearsal. */
+  /**
+   * Runs a script. An exception in the interpreter becomes a failed result instead of ending the rehearsal.
+   */
   async #run(text: string, options: Parameters<Bash['exec']>[1]): ReturnType<Bash['exec']> {
     try {
       return await this.#bash.exec(text, options);
@@ -178,34 +187,34 @@ export class Shell {
     }
   }
 
-  /** Runs one call, as `docker exec` does: in a shell of its own. */
+  /** Runs a command in a fresh environment, as `docker exec` does. */
   async call(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<Answer> {
-    const all = { ...this.#place.env, ...env };
+    const all = { ...this.#options.env, ...env };
     const { stdout, stderr, exitCode } = await this.#run(exportsOf(all) + text, {
       rawScript: true,
       env: all,
-      cwd: this.#place.cwd,
+      cwd: this.#options.cwd,
       ...(stdin === '' ? {} : { stdin }),
     });
-    return { stdout: withoutMarks(stdout), stderr: withoutMarks(stderr), exitCode };
+    return { stdout: withoutMarkers(stdout), stderr: withoutMarkers(stderr), exitCode };
   }
 }
 
-const NOT_KEPT = /^(?:SIM_|TYPED$|OPTIND$|SHELLOPTS$|BASHOPTS$|IFS$|OLDPWD$|PWD$|_$)/;
+const TRANSIENT_VARIABLES = /^(?:SIM_|TYPED$|OPTIND$|SHELLOPTS$|BASHOPTS$|IFS$|OLDPWD$|PWD$|_$)/;
 
-/** What is handed to a shell is a variable of its own until it says that others get it too. */
+/** Returns an `export` line for the variables, which child commands would not inherit otherwise. */
 function exportsOf(env: Readonly<Record<string, string>>): string {
   const names = Object.keys(env).filter((name) => /^[A-Za-z_]\w*$/.test(name));
   return names.length === 0 ? '' : `export ${names.join(' ')}\n`;
 }
 
-/** `alias r='redis-cli -a pw'` → a function, which the shell keeps as well. */
-function withoutAliases(text: string): string {
+/** Rewrites aliases such as `alias r='redis-cli -a pw'` as functions, which persist between inputs. */
+function aliasesToFunctions(text: string): string {
   return text.replace(/^(\s*)alias\s+([\w-]+)=(['"])(.*)\3\s*$/gm, '$1$2() { $4 "$@"; }');
 }
 
-/** What a shell remembers beside its variables: functions, and which variables it exports. */
-function definitionsIn(text: string): string[] {
+/** Extracts the function definitions and `export` statements that must be repeated for later inputs. */
+function extractDefinitions(text: string): string[] {
   const functions =
     text.match(/^(?:function\s+)?[A-Za-z_][\w-]*\s*(?:\(\))?\s*\{(?:\n[\s\S]*?^\}|.*\}\s*$)/gm) ?? [];
   const exported = [...text.matchAll(/^\s*export\s+([A-Za-z_]\w*)/gm)].map(([, name]) => `export ${name}`);

@@ -1,25 +1,25 @@
-/** What an import found, for people. */
+/** Formats the text summary that `import` prints about the logs it read. */
 
 import type { RunFailover } from '../../../domain/document/runDocument.ts';
 import type { Imported } from '../../../input/logs/importLogs.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { count, moment, span } from '../../../util/text/numbers.ts';
 
-const MOST_FAILOVERS = 20;
+const MAX_FAILOVERS = 20;
 
-/** The summary; `saved` says where the document went, or how to keep it. */
-export function summaryText(imported: Imported, saved: readonly string[]): string {
-  const { nodes, zero, firstStamp, lastStamp, document } = imported;
+/** Formats the summary. `savedLines` says where the run result was written, or how to save it. */
+export function summaryText(result: Imported, savedLines: readonly string[]): string {
+  const { nodes, zero, firstStamp, lastStamp, document } = result;
   const logs = `${count(nodes.length, 'log')}, ${count(document.events.length, 'event')}`;
   const sections = [
     [
       `imported  ${logs}, ${firstStamp} to ${lastStamp} (${zero.zone})`,
       `time zero ${zero.stamp}, ${zero.reason}; --zero sets another`,
     ],
-    nodeLines(imported),
-    failoverLines(imported),
-    restLines(imported),
-    saved.map((line, index) => `${(index === 0 ? 'document' : '').padEnd(10)}${line}`),
+    nodeLines(result),
+    failoverLines(result),
+    omittedLines(result),
+    savedLines.map((line, index) => `${(index === 0 ? 'document' : '').padEnd(10)}${line}`),
   ];
   return sections
     .filter((lines) => lines.length > 0)
@@ -35,20 +35,20 @@ function nodeLines({ nodes, absent }: Imported): string[] {
     `${count(events, 'event')} of ${file}`,
   ]);
   for (const name of absent) rows.push([name, '', '', 'no log']);
-  return table(['node', '', 'known as', 'log'], rows);
+  return tableLines(['node', '', 'known as', 'log'], rows);
 }
 
-/** An address, or the first digits of an id, by which Redis's own logs call a Sentinel. */
+/** Shortens a 40-digit Sentinel id to its first 8 digits; addresses stay unchanged. */
 function shortKey(key: string): string {
   return /^[0-9a-f]{40}$/.test(key) ? key.slice(0, 8) : key;
 }
 
 function failoverLines({ failovers, document }: Imported): string[] {
   if (failovers.length === 0) return ['no failover was tried'];
-  const told = new Set(document.failovers.map(keyOf));
-  const rows = failovers.slice(0, MOST_FAILOVERS).map((failover, index) => {
+  const includedKeys = new Set(document.failovers.map(keyOf));
+  const rows = failovers.slice(0, MAX_FAILOVERS).map((failover, index) => {
     const { master, from, to, leader, epoch, outcome, tryAt } = failover;
-    const mark = told.has(keyOf(failover)) ? '' : 'left out';
+    const mark = includedKeys.has(keyOf(failover)) ? '' : 'left out';
     const name = `${from} to ${to ?? '-'}`;
     return [
       String(index + 1),
@@ -57,14 +57,14 @@ function failoverLines({ failovers, document }: Imported): string[] {
       name,
       leader,
       String(epoch),
-      outcome + lasting(failover),
+      outcome + durationText(failover),
       mark,
     ];
   });
-  const lines = table(['', 'tried at', 'master', 'failover', 'leader', 'epoch', 'outcome', ''], rows);
-  const more = failovers.length - MOST_FAILOVERS;
+  const lines = tableLines(['', 'tried at', 'master', 'failover', 'leader', 'epoch', 'outcome', ''], rows);
+  const more = failovers.length - MAX_FAILOVERS;
   if (more > 0) lines.push(`and ${count(more, 'more attempt')}`);
-  if (failovers.length > 1 && told.size === failovers.length)
+  if (failovers.length > 1 && includedKeys.size === failovers.length)
     lines.push('--failover <n> tells one of them alone');
   return lines;
 }
@@ -73,12 +73,12 @@ function keyOf({ master, leader, epoch }: RunFailover): string {
   return `${master} ${leader} ${epoch}`;
 }
 
-function lasting({ tryAt, switchAt, abortedAt }: RunFailover): string {
+function durationText({ tryAt, switchAt, abortedAt }: RunFailover): string {
   const end = switchAt ?? abortedAt;
   return end === null ? '' : ` after ${span(end - tryAt)}`;
 }
 
-function restLines({ strange, unstamped, belowLevel, outside }: Imported): string[] {
+function omittedLines({ strange, unstamped, belowLevel, outside }: Imported): string[] {
   const parts: string[] = [];
   if (strange.length > 0)
     parts.push(`${count(strange.length, 'line')} not recognised (--verbose lists them)`);
@@ -88,7 +88,7 @@ function restLines({ strange, unstamped, belowLevel, outside }: Imported): strin
   return parts.map((part, index) => `${(index === 0 ? 'left out' : '').padEnd(10)}${part}`);
 }
 
-/** Columns as wide as they need to be; the head only where a row stands under it. */
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  return alignColumns([head, ...rows], 2);
+/** Formats a header and rows as aligned columns. */
+function tableLines(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  return alignColumns([header, ...rows], 2);
 }

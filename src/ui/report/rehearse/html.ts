@@ -1,4 +1,4 @@
-/** A rehearsal as a page to hand on. */
+/** Formats a rehearsal report as a standalone HTML page. */
 
 import type { Answered } from '../../../analysis/rehearse/checklist/checklist.ts';
 import type { Block, Rehearsed } from '../../../analysis/rehearse/rehearse.ts';
@@ -9,19 +9,22 @@ import { condition, distinctFindings, headline, wrongSteps } from './order.ts';
 
 const VERDICTS = { ok: 'met', wrong: 'missed', skip: 'open' } as const;
 
-function stepRow(block: Block): Row {
-  const { n, line, verdict, what, title, typed } = block;
-  const findings = distinctFindings(block).map((finding) => finding.what);
-  const told =
+function stepRow(step: Block): Row {
+  const { n, line, verdict, what, title, commands } = step;
+  const findings = distinctFindings(step).map((finding) => finding.what);
+  const description =
     verdict === 'skip' ? `not played: ${what}` : (findings.length > 0 ? findings : [what]).join('; ');
   const head = html`${n}. ${title}<br><span class="small">line ${line}</span>`;
   return {
     head,
-    cells: [{ content: html`<pre>${typed.join('\n')}</pre>` }, { content: told, verdict: VERDICTS[verdict] }],
+    cells: [
+      { content: html`<pre>${commands.join('\n')}</pre>` },
+      { content: description, verdict: VERDICTS[verdict] },
+    ],
   };
 }
 
-function answers(caption: string, items: readonly Answered[]): Markup {
+function statementTable(caption: string, items: readonly Answered[]): Markup {
   const rows = items.map(
     ({ text, isSo, what }): Row => ({
       head: text.replace(/\*\*|`/g, ''),
@@ -31,10 +34,10 @@ function answers(caption: string, items: readonly Answered[]): Markup {
   return table({ caption, heads: ['what it says', 'what a run says'], rows, isRuled: true });
 }
 
-export function rehearsedPage(rehearsed: Rehearsed): string {
-  const { file, deployment, blocks, checklist, claims } = rehearsed;
-  const [worst] = wrongSteps(rehearsed);
-  const steps = table({
+export function rehearsedPage(report: Rehearsed): string {
+  const { file, deployment, blocks, checklist, claims } = report;
+  const [worst] = wrongSteps(report);
+  const stepTable = table({
     caption: 'Every step of the document, what is typed and what comes of it',
     heads: ['step', 'typed', 'what happens'],
     rows: blocks.map(stepRow),
@@ -43,16 +46,16 @@ export function rehearsedPage(rehearsed: Rehearsed): string {
   return page({
     about: `${file} on ${deployment}`,
     question: 'Does the document do what it says?',
-    answer: [headline(rehearsed), ...(worst === undefined ? [] : [`The worst: ${worst.what}.`])],
-    condition: `Everything was typed into a simulated cluster. ${condition(rehearsed)}`,
+    answer: [headline(report), ...(worst === undefined ? [] : [`The worst: ${worst.what}.`])],
+    condition: `Everything was typed into a simulated cluster. ${condition(report)}`,
     sections: [
-      section({ title: 'Every step' }, steps),
+      section({ title: 'Every step' }, stepTable),
       ...(checklist.length === 0
         ? []
-        : [section({ title: 'The checklist' }, answers('The checklist', checklist))]),
+        : [section({ title: 'The checklist' }, statementTable('The checklist', checklist))]),
       ...(claims.length === 0
         ? []
-        : [section({ title: 'What the text claims, and is not so' }, answers('Claims', claims))]),
+        : [section({ title: 'What the text claims, and is not so' }, statementTable('Claims', claims))]),
     ],
     foot: 'sentinelsim rehearse',
   });

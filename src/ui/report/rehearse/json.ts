@@ -1,4 +1,4 @@
-/** A rehearsal as one JSON document. */
+/** Formats a rehearsal report as JSON. */
 import type { Rehearsed } from '../../../analysis/rehearse/rehearse.ts';
 
 export function rehearsedJson({ blocks, checklist, claims }: Rehearsed): string {
