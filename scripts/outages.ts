@@ -14,9 +14,14 @@ import {
   compareOutages,
   mediansAgree,
   type Outage,
-  seedsFor,
 } from '../test/conformance/outages.ts';
-import { LIBRARY_SCENARIOS, type RecordedRun, readRuns, scenarioOf } from '../test/conformance/recordings.ts';
+import {
+  LIBRARY_SCENARIOS,
+  type RecordedRun,
+  readRuns,
+  SEEDS,
+  scenarioOf,
+} from '../test/conformance/recordings.ts';
 
 interface Source {
   readonly scenario: Scenario;
@@ -59,7 +64,7 @@ const sources = first.endsWith('.yaml') ? [fromFiles(first, others)] : names.map
 
 for (const { scenario, recordings } of sources) {
   process.stdout.write(`${scenario.name.padEnd(28)}${'recorded'.padEnd(34)}simulated\n`);
-  const seeds = Number(values.seeds ?? seedsFor(scenario.name));
+  const seeds = Number(values.seeds ?? SEEDS);
   for (const compared of compareOutages(scenario, recordings, seeds)) {
     const { client, recorded, simulated } = compared;
     const mismatch = describeMismatch(compared);

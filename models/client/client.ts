@@ -8,6 +8,7 @@ import type { Message, Reply } from '../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
 import { drawBelow } from '../random.ts';
 import { authenticate } from './authenticate.ts';
+import { TIMEOUT_LATENESS_US } from './calibration.ts';
 import {
   checkRole,
   discoverNext,
@@ -15,7 +16,6 @@ import {
   onDiscoveryReply,
   type Progress,
   startDiscovery,
-  TIMEOUT_LATENESS_US,
 } from './discovery.ts';
 import {
   createReader,

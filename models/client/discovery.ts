@@ -7,16 +7,13 @@ import type { Reply, Request } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { drawBelow } from '../random.ts';
 import { authenticate } from './authenticate.ts';
+import { TIMEOUT_LATENESS_US } from './calibration.ts';
 import type { ClientState, Discovery } from './state.ts';
 
 /** Timeout for one Sentinel's reply. The ROLE check of the reported node gets the same time again. */
 export const DISCOVERY_TIMEOUT_US = 500_000;
 
-/**
- * Maximum delay in noticing a timeout. Recorded clients noticed a 500 ms timeout up to a few milliseconds
- * late.
- */
-export const TIMEOUT_LATENESS_US = 4000;
+export { TIMEOUT_LATENESS_US };
 
 const ROLE: Request = { kind: 'ROLE' };
 

@@ -8,10 +8,10 @@ import type { Reply } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { drawBelow, drawFrom } from '../random.ts';
 import { authenticate } from './authenticate.ts';
-import { TIMEOUT_LATENESS_US } from './discovery.ts';
+import { TIMEOUT_LATENESS_US, TIMER_LATENESS_US } from './calibration.ts';
 import { countRefusal, errorKind, type OwnRefusal } from './refusals.ts';
 import { onSearchReply, searchNext, startSearch } from './replicaSearch.ts';
-import { type ClientSpec, type ClientState, type Reader, TIMER_LATENESS_US, writeKey } from './state.ts';
+import { type ClientSpec, type ClientState, type Reader, writeKey } from './state.ts';
 import { receive, type Task } from './tasks.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;

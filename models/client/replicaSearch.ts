@@ -8,7 +8,8 @@ import type { Host } from '../process.ts';
 import { drawBelow } from '../random.ts';
 import { wordBehind } from '../replyMap.ts';
 import { authenticate } from './authenticate.ts';
-import { DISCOVERY_TIMEOUT_US, TIMEOUT_LATENESS_US, textsOf } from './discovery.ts';
+import { TIMEOUT_LATENESS_US } from './calibration.ts';
+import { DISCOVERY_TIMEOUT_US, textsOf } from './discovery.ts';
 import type { Candidate, ReplicaSearch, Searcher } from './state.ts';
 
 export function startSearch(searcher: Searcher, host: Host): void {

@@ -4,7 +4,8 @@
  */
 import type { Request } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';
-import { drawFrom, type RandomStream, type Range } from '../random.ts';
+import { drawFrom, type RandomStream } from '../random.ts';
+import { TIMER_LATENESS_US } from './calibration.ts';
 import type { Refusals } from './refusals.ts';
 import { type Received, receivedBy, type Task, wantedBy } from './tasks.ts';
 
@@ -152,12 +153,6 @@ export interface ClientState extends WriteRecord {
   /** Null for a client that does not read. */
   readonly reader: Reader | null;
 }
-
-/**
- * The range from which a client's maximum timer delay is drawn. It varies between runs: recorded clients with
- * a 20 ms interval wrote every 20.15 to 20.55 ms.
- */
-export const TIMER_LATENESS_US: Range = { min: 300, max: 1100 };
 
 export function createClientState(spec: ClientSpec, host: Host, reader: Reader | null): ClientState {
   const { nowUs } = host;

@@ -1,7 +1,6 @@
 /**
  * Compares the write outages and lost writes of recorded applications with simulations of the same scenario.
  */
-
 import { actOf, meaningOf } from '../../src/domain/document/actions/actions.ts';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
@@ -22,12 +21,6 @@ export interface ComparedOutage {
   /** The recorded outages outside the range of all seeds, simulated with the same fault duration. */
   readonly outside: readonly Outage[];
 }
-
-/** One of the four recorded failovers in `clients-pools` was faster than almost all simulated ones. */
-const SEEDS: Readonly<Record<string, number>> = { 'clients-pools': 250 };
-
-/** The number of seeds needed to cover every recorded outage of a scenario. */
-export const seedsFor = (scenario: string): number => SEEDS[scenario] ?? 100;
 
 /** The precision with which the start and end of a recorded fault are known. */
 const RECORDING_PRECISION_MS = 5;

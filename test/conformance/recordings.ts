@@ -8,6 +8,9 @@ import type { RunDocument, RunEvent } from '../../src/domain/document/runDocumen
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { parseScenario } from '../../src/input/load/load.ts';
 
+/** The tests compare every recorded scenario with the seeds 1 to `SEEDS`. `npm run conformance` uses 200. */
+export const SEEDS = 100;
+
 export interface RecordedClient {
   readonly fixed: string | null;
   readonly intervalMs: number;

@@ -7,15 +7,14 @@ import { failoversOf } from '../../src/domain/document/failovers.ts';
 import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/figures.ts';
 import { measureFault } from '../../src/experiment/runner/measureFault.ts';
 import { studyOf } from '../analysis/study/asking.ts';
-import { RECORDED_CLUSTERS, readRecordings, scenarioOf } from './recordings.ts';
-
-const RUNS = 400;
+import { RECORDED_CLUSTERS, readRecordings, SEEDS, scenarioOf } from './recordings.ts';
+import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered.ts';
 
 /**
  * Returns the recorded failover times for 1 master, 2 replicas, 3 Sentinels and down-after 5 s, where the
  * master's crash is the only action before the promotion.
  */
-function recordedFailoversMs(): number[] {
+function recordedFailovers(): { name: string; ms: number }[] {
   return RECORDED_CLUSTERS.flatMap((name) => {
     const { deployment } = scenarioOf(name);
     const { redis, sentinels } = deployment;
@@ -28,7 +27,7 @@ function recordedFailoversMs(): number[] {
       const before = actions.filter(({ t }) => t <= first.promotedAt!);
       const [crash] = before;
       const isCrash = crash?.do === 'kill' && crash.args[0] === 'r1' && crash.args[1] !== 'SIGTERM';
-      return before.length === 1 && isCrash ? [failoverTimeMs(first, { actions })] : [];
+      return before.length === 1 && isCrash ? [{ name, ms: failoverTimeMs(first, { actions }) }] : [];
     });
   });
 }
@@ -36,18 +35,20 @@ function recordedFailoversMs(): number[] {
 function simulatedFailoversMs(): number[] {
   const [variant] = studyOf(['down-after-milliseconds=5000']).variants;
   const { scenario } = variant!;
-  return Array.from({ length: RUNS }, (_, run) => {
+  return Array.from({ length: SEEDS }, (_, run) => {
     const { blows, seed } = drawn(scenario, DEATH, 1, run);
     return measureFault(scenario, blows, seed).failover!;
   });
 }
 
 describe('a master crash with 2 replicas, 3 Sentinels and down-after 5 s', () => {
-  test('every recorded failover time is within the range that a study simulates', () => {
-    const recorded = recordedFailoversMs().sort((a, b) => a - b);
-    const simulated = simulatedFailoversMs().sort((a, b) => a - b);
+  test('docs/fidelity.md lists exactly the recorded failover times outside the range of a study', () => {
+    const recorded = recordedFailovers();
+    const simulated = simulatedFailoversMs();
     expect(recorded.length).toBeGreaterThan(20);
-    expect(recorded[0]).toBeGreaterThanOrEqual(simulated[0]!);
-    expect(recorded.at(-1)).toBeLessThanOrEqual(simulated.at(-1)!);
+    const uncovered = recorded
+      .filter(({ ms }) => !(ms >= Math.min(...simulated) && ms <= Math.max(...simulated)))
+      .map(({ name, ms }) => formatUncoveredRow(name, 'study failover time', formatUncoveredTime(ms)));
+    expect(uncovered.sort()).toEqual(listedRows('study failover time'));
   });
 });

@@ -44,27 +44,6 @@ export function compareScenario(name: string, seeds: number): ScenarioComparison
   };
 }
 
-/**
- * Returns the first seed in which a Sentinel with this role logs exactly this sequence. Null if there is
- * none.
- */
-export function seedWith(
-  name: string,
-  role: SentinelRole,
-  sequence: readonly string[],
-  seeds: Iterable<number>,
-): number | null {
-  const scenario = scenarioOf(name);
-  const observer = new Observer(scenario);
-  const wanted = sequence.join(' ');
-  for (const seed of seeds) {
-    const { document } = simulate({ scenario, isDeployment: false, path: name }, seed);
-    const { events } = observer.observe(comparedDocument.parse(document));
-    if (failoverSequences(events)[role].some((each) => each.join(' ') === wanted)) return seed;
-  }
-  return null;
-}
-
 /** Returns the recorded sequences of a role across all scenarios. */
 export function recordedSequences(role: SentinelRole): string[][] {
   return SCENARIOS.flatMap(readRecordings).flatMap(({ events }) => failoverSequences(events)[role]);

@@ -6,8 +6,15 @@ import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../process.ts';
 import { drawBelow, drawFrom, drawUint32, type RandomStream } from '../../random.ts';
 import { authenticate } from '../authenticate.ts';
+import {
+  BUSY_SHARES,
+  TIME_SLICE_US,
+  TIMER_LATENESS_US,
+  TIMER_SLACK,
+  WAKEUP_SLICE_US,
+} from '../calibration.ts';
 import { countRefusal, errorKind, type OwnRefusal } from '../refusals.ts';
-import { type SentinelAddress, TIMER_LATENESS_US, type WriteRecord, writeKey } from '../state.ts';
+import { type SentinelAddress, type WriteRecord, writeKey } from '../state.ts';
 import { receive, receivedBy, requestOf, type Task, wantedBy } from '../tasks.ts';
 import type { OptionTable } from './options.ts';
 
@@ -214,12 +221,6 @@ function drawWriteLatenessUs(application: Application): number {
   return hasExplicitLoad(application) ? lateUs + drawRunQueueLength(application) * WAKEUP_SLICE_US : lateUs;
 }
 
-/**
- * Linux timer slack: a sleep can last up to 0.1 % longer than requested. The model scales it by the CPU load,
- * because a process with real-time priority has neither slack nor contention.
- */
-const TIMER_SLACK = 0.001;
-
 /** Starts a library timer. With a null delay, the timer never fires. */
 export function setTimer(application: Application, host: Host, timer: number, delayUs: number | null): void {
   application.timers[timer] = firesAtUs(application, host, delayUs);
@@ -240,16 +241,6 @@ function oversleepUs(application: Application, delayUs: number): number {
 
 // --- CPU contention ---------------------------------------------------------------------------------------------
 
-/**
- * CPU load ranges of two recording machines (docs/fidelity.md): one that ran two clusters, and the one that
- * ran the applications of `clients-crash`, `clients-freeze` and `clients-unreachable`. An application without
- * `busy` draws its load from one of them.
- */
-const BUSY_SHARES = [
-  { least: 0, most: 0.6 },
-  { least: 0.84, most: 0.94 },
-] as const;
-
 function drawCpuLoad(rng: RandomStream, machines: readonly Shares[]): number {
   const uniform = (drawUint32(rng) / 0x100000000) * machines.length;
   const { least, most } = machines[Math.floor(uniform)]!;
@@ -264,13 +255,6 @@ function drawCpuLoad(rng: RandomStream, machines: readonly Shares[]): number {
 function hasExplicitLoad({ spec }: Application): boolean {
   return spec.busy !== null;
 }
-
-/**
- * Linux time slices: how long a process runs while others are waiting, and how long it runs while another one
- * is waking up.
- */
-const TIME_SLICE_US = 3000;
-const WAKEUP_SLICE_US = 750;
 
 /** Draws the number of processes ahead of the application in the run queue (geometric distribution). */
 function drawRunQueueLength({ busy, queueLuck }: Application): number {

@@ -8,6 +8,7 @@
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
 import { drawBelow } from '../../random.ts';
+import { LETTUCE_RECONNECT_CPU_US } from '../calibration.ts';
 import { textsOf } from '../discovery.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
@@ -275,14 +276,11 @@ function reconnectLater({ own, timers }: Client, host: Host): void {
   timers[TIMER.reconnect] = own.startedUs + ticks * TICK_US;
 }
 
-/** CPU time for each reconnect attempt. It makes the attempt that is due after 4.096 s miss a tick. */
-const RECONNECT_CPU_US = 5000;
-
 /**
  * Reconnects. A `MasterReplica` connection is bound to one server; `RedisClient` asks the Sentinels again.
  */
 function reconnect(client: Client, host: Host): void {
-  compute(client, host, RECONNECT_CPU_US);
+  compute(client, host, LETTUCE_RECONNECT_CPU_US);
   const { masterAt, options } = client.own;
   if (options.connect === 'MasterReplica' && masterAt !== null) connect(client, host, masterAt);
   else askSentinel(client, host, 0);

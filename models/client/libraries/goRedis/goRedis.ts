@@ -8,6 +8,7 @@
 import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
+import { GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT } from '../../calibration.ts';
 import { type Library, NEVER, setTimer } from '../application.ts';
 import { attempt, failed, lineFailed, onReply, passOn, useMember, write } from './calls.ts';
 import { greetAsListener, listenerLost, onAnnouncement, openListener } from './listener.ts';
@@ -46,12 +47,6 @@ function afterEvent(client: Client, host: Host): void {
   schedule(client, host);
 }
 
-/**
- * A dial to a Sentinel can time out at the same instant as the master lookup that needs it. This is the
- * measured percentage of such ties in which the dial's timeout is handled first.
- */
-const DIAL_TIMEOUT_FIRST_PERCENT = 2;
-
 /** Handles all expired deadlines in the order in which they were due, however late the process wakes. */
 function wake(client: Client, host: Host): void {
   for (
@@ -72,7 +67,7 @@ function handleDeadlines(client: Client, host: Host, dueUs: number): void {
   const { own, luck } = client;
   const dials = own.dials.filter((dial) => dial.dueUs === dueUs);
   const expiring = own.searches.filter((each) => !each.isOver && each.endsUs === dueUs);
-  if (expiring.length > 0 && dials.length > 0 && drawBelow(luck, 100) < DIAL_TIMEOUT_FIRST_PERCENT) {
+  if (expiring.length > 0 && dials.length > 0 && drawBelow(luck, 100) < GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT) {
     for (const dial of dials) onDue(client, host, dial);
     return;
   }

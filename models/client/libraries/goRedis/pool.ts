@@ -1,6 +1,7 @@
 /** The connection pools of go-redis: taking and releasing connections, and dialling new ones. */
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
+import { GO_REDIS_CONTEXT_ERROR_ONE_IN, GO_REDIS_DIAL_PAUSE_LATENESS_US } from '../../calibration.ts';
 import { closeLine, type Endpoint, NEVER, openLine } from '../application.ts';
 import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state.ts';
 
@@ -98,11 +99,6 @@ export function closePool({ own }: Client, host: Host, pool: Pool): void {
 // --- Dials ------------------------------------------------------------------------------------------------------
 
 const PROBE_PAUSE_US = 1_000_000;
-/**
- * Maximum random delay added to the pause between dial attempts, so that dials that start together fail in
- * varying order.
- */
-const PAUSE_LATENESS_US = 400;
 
 export function startDial(
   client: Client,
@@ -143,7 +139,7 @@ export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failu
   const pauses = habits.dialsInOneGo ? DialerRetries : DialerRetries - 1;
   if (dial.purpose === 'probe' || (dial.failures++ < pauses && host.nowUs < dial.endsUs)) {
     const pauseUs = dial.purpose === 'probe' ? PROBE_PAUSE_US : (DialerRetryTimeout ?? 0);
-    dial.dueUs = host.nowUs + pauseUs + drawBelow(client.luck, PAUSE_LATENESS_US);
+    dial.dueUs = host.nowUs + pauseUs + drawBelow(client.luck, GO_REDIS_DIAL_PAUSE_LATENESS_US);
   } else {
     onDialFailed(client, host, dial);
   }
@@ -211,10 +207,14 @@ export function onDue(client: Client, host: Host, dial: Dial): void {
 }
 
 /**
- * The failure for a dial timeout. As measured, Go reports a network timeout in two of three cases and the
- * caller's expired context otherwise. Version 9.17 treats the latter as the end of the master lookup.
+ * The failure for a dial timeout. Go reports either a network timeout or the caller's expired context.
+ * Version 9.17 treats the latter as the end of the master lookup.
  */
 function dialTimeoutFailure({ own, luck }: Client): Failure {
   const isFinal = own.habits.dialsInOneGo;
-  return { reason: 'TIMEOUT', isFinal, endsLookup: isFinal && drawBelow(luck, 3) === 0 };
+  return {
+    reason: 'TIMEOUT',
+    isFinal,
+    endsLookup: isFinal && drawBelow(luck, GO_REDIS_CONTEXT_ERROR_ONE_IN) === 0,
+  };
 }

@@ -2,6 +2,7 @@
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
+import { IOREDIS_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
 import { textsOf } from '../../discovery.ts';
 import { closeLine, compute, greet, isSame, NEVER, openLine, setTimer, stopTimer } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
@@ -17,9 +18,6 @@ export function connect(client: Client, host: Host): void {
   own.rounds = 0;
   askNext(client, host);
 }
-
-/** CPU time for each Sentinel query. */
-const SENTINEL_QUERY_CPU_US = 1900;
 
 export function askNext(client: Client, host: Host): void {
   const { own } = client;
@@ -91,7 +89,7 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
 function finishQuery(client: Client, host: Host): void {
   const { own } = client;
   stopTimer(client, TIMER.asking);
-  compute(client, host, SENTINEL_QUERY_CPU_US);
+  compute(client, host, IOREDIS_SENTINEL_QUERY_CPU_US);
   closeLine(host, own.asked);
   own.asked = null;
   if (own.named === null) askNext(client, host);

@@ -1,6 +1,7 @@
 /** ioredis's connection to the master (its `stream`), and the writes that wait for that connection. */
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
+import { IOREDIS_CONNECTION_FAILURE_CPU_US, IOREDIS_CONNECTION_READY_CPU_US } from '../../calibration.ts';
 import type { OwnRefusal } from '../../refusals.ts';
 import {
   closeLine,
@@ -17,10 +18,6 @@ import {
 import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './listeners.ts';
 import { type Client, type Ioredis, isReader, TIMER, waitFor } from './state.ts';
-
-/** CPU time when a connection to the master fails, and when a new one becomes ready. */
-const CONNECTION_FAILURE_CPU_US = 600;
-const CONNECTION_READY_CPU_US = 3800;
 
 export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
   const { own } = client;
@@ -66,7 +63,7 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
 function becomeReady(client: Client, host: Host): void {
   const { own } = client;
   const { endpoint } = own.stream!;
-  compute(client, host, CONNECTION_READY_CPU_US);
+  compute(client, host, IOREDIS_CONNECTION_READY_CPU_US);
   own.status = 'ready';
   own.attempts = 0;
   if (own.options.failoverDetector) preferCurrentSentinel(own);
@@ -112,7 +109,7 @@ export function onStreamClosed(client: Client, host: Host, reason: OwnRefusal): 
   const { own } = client;
   for (const timer of [TIMER.connecting, TIMER.silence, TIMER.ending, TIMER.readyCheck])
     stopTimer(client, timer);
-  compute(client, host, CONNECTION_FAILURE_CPU_US);
+  compute(client, host, IOREDIS_CONNECTION_FAILURE_CPU_US);
   stopListening(client, host);
   own.stream = null;
   own.status = 'away';

@@ -5,6 +5,11 @@
 import type { Host } from '../../../process.ts';
 import { drawFrom, drawUint32 } from '../../../random.ts';
 import {
+  NODE_REDIS_CLASS_CREATION_CPU_US,
+  NODE_REDIS_CLIENT_CREATION_CPU_US,
+  NODE_REDIS_HELPER_THREAD_SHARE,
+} from '../../calibration.ts';
+import {
   closeLine,
   compute,
   type Endpoint,
@@ -20,18 +25,6 @@ import { nodeKeepAlive } from '../keepAlive.ts';
 import { RECONNECT } from './options.ts';
 import { type Client, type Peer, TIMER, type Use } from './state.ts';
 
-/** CPU time to create a client object. */
-const CLIENT_CREATION_CPU_US = 1500;
-/**
- * Extra CPU time when a client object is for a different address than the previous one: node-redis then
- * builds a new class, which sometimes triggers a garbage collection.
- */
-const CLASS_CREATION_CPU_US = { min: 24_000, max: 66_000 };
-/**
- * The work of Node.js's helper threads (compilation, garbage collection), as a fraction of the main thread's
- * CPU time.
- */
-const HELPER_THREAD_SHARE = 0.6;
 /** Marks a PING in a peer's list of sent sequence numbers. */
 const PING = -1;
 
@@ -45,9 +38,9 @@ export function createPeer(client: Client, host: Host, purpose: Use, endpoint: E
   const { own } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
   const workUs =
-    CLIENT_CREATION_CPU_US +
-    (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, CLASS_CREATION_CPU_US));
-  compute(client, host, workUs + helpersCostUs(client, workUs * HELPER_THREAD_SHARE));
+    NODE_REDIS_CLIENT_CREATION_CPU_US +
+    (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, NODE_REDIS_CLASS_CREATION_CPU_US));
+  compute(client, host, workUs + helpersCostUs(client, workUs * NODE_REDIS_HELPER_THREAD_SHARE));
   own.preparedFor = address;
   const peer: Peer = {
     use: purpose,

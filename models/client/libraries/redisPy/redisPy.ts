@@ -7,6 +7,7 @@ import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { authenticate } from '../../authenticate.ts';
+import { REDIS_PY_MIN_RETRY_DELAY_US, REDIS_PY_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
 import { errorKind, type OwnRefusal } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
 import {
@@ -136,12 +137,9 @@ function askSentinel(client: Client, host: Host, index: number): void {
   else block(client, host, 'sentinel', own.toSentinels.connectUs);
 }
 
-/** CPU time for each Sentinel query. */
-const SENTINEL_QUERY_CPU_US = 300;
-
 function sendQuery(client: Client, host: Host, { connection }: Line): void {
   const { own, spec } = client;
-  compute(client, host, SENTINEL_QUERY_CPU_US);
+  compute(client, host, REDIS_PY_SENTINEL_QUERY_CPU_US);
   host.send(connection, {
     kind: 'SENTINEL',
     words: own.seeks === 'master' ? ['MASTERS'] : ['REPLICAS', spec.masterName],
@@ -222,16 +220,11 @@ function onLookupFailed(client: Client, host: Host, reason: OwnRefusal): void {
   else raise(client, host, reason);
 }
 
-/**
- * The minimum delay between two attempts, even without a backoff: the time to raise and catch the exception.
- */
-const MIN_RETRY_DELAY_US = 50;
-
 function backOff(client: Client, host: Host, failures: number, retryAddress: Endpoint | null): void {
   const sleepUs = backoffUs(client.own.retry, failures, client.luck);
   client.own.retriesAt = retryAddress;
   block(client, host, 'nothing', null);
-  setTimer(client, host, TIMER.backoff, Math.max(MIN_RETRY_DELAY_US, sleepUs));
+  setTimer(client, host, TIMER.backoff, Math.max(REDIS_PY_MIN_RETRY_DELAY_US, sleepUs));
 }
 
 function tryAgain(client: Client, host: Host): void {

@@ -1,0 +1,34 @@
+/** Compares the simulation with all recordings of real clusters (Redis 7.0.15); see docs/fidelity.md. */
+import { expect, test } from 'vitest';
+import { fisherExact } from '../../src/analysis/compare/exactTests.ts';
+import { comparisonOf, defineMeasureTests, defineOrderTests } from './scenarioTests.ts';
+import { SCENARIOS } from './suite.ts';
+
+defineMeasureTests(SCENARIOS);
+
+test('at least 98 % of the measures of all scenarios agree', () => {
+  const measures = SCENARIOS.flatMap((name) => comparisonOf(name).measures);
+  const agreeing = measures.filter(({ agreement }) => agreement.agrees);
+  expect(agreeing.length / measures.length).toBeGreaterThanOrEqual(0.98);
+});
+
+test.each([
+  ['a kill of the master', 'client client0 CLOSED', 10],
+  ['a demotion', /^client (client1|pinned) CLOSED$/, 5],
+])('%s interrupts a write as often as in the pooled recordings', (_cause, client, minHits) => {
+  const interrupted = SCENARIOS.flatMap((name) =>
+    comparisonOf(name).measures.filter(
+      ({ subject, part }) => subject.match(client) !== null && part === 'count' && name !== 'master-term',
+    ),
+  );
+  const sum = (side: 'recorded' | 'simulated') => ({
+    hits: interrupted.reduce((total, each) => total + each[side].values.length, 0),
+    runs: interrupted.reduce((total, each) => total + each[side].runs, 0),
+  });
+  const recorded = sum('recorded');
+  const simulated = sum('simulated');
+  expect(recorded.hits).toBeGreaterThan(minHits);
+  expect(fisherExact(recorded.hits, recorded.runs, simulated.hits, simulated.runs)).toBeGreaterThan(0.01);
+});
+
+defineOrderTests(SCENARIOS);
