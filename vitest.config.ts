@@ -1,14 +1,19 @@
 import { defineConfig } from 'vitest/config';
 
+const SLOW_TESTS = 'test/**/*.slow.test.ts';
+
 export default defineConfig({
   test: {
-    include: ['test/**/*.test.ts'],
     setupFiles: ['test/support/setup.ts'],
-    // No test is judged by the clock; this only ends one that hangs.
+    // No test depends on speed. This limit only ends a test that hangs.
     testTimeout: 300_000,
-    // Files share their modules, and what V8 has learnt of them: a third of the time less.
+    // Test files share modules and V8's optimised code, which saves a third of the time.
     isolate: false,
-    // By default one core is left idle.
+    // The default leaves one core idle.
     maxWorkers: '100%',
+    projects: [
+      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW_TESTS] } },
+      { extends: true, test: { name: 'slow', include: [SLOW_TESTS] } },
+    ],
   },
 });

@@ -9,7 +9,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const SOURCES = ['models', 'properties', 'src', 'scripts', 'package-lock.json', 'tsconfig.build.json'];
+const SOURCES = [
+  ...['models', 'properties', 'src', 'scripts'],
+  ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
+  // The lab contains the lessons, the example and the rules.
+  ...['examples', 'docs/rules.md'],
+];
 
 /** @param {string} path */
 const modifiedMs = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
