@@ -33,7 +33,7 @@ const installation = usualInstallation(deployment);
 const faults = faultsOf(deployment, FAULT_SEC * 1_000_000);
 const faultRuns = faultPlays(prepared, faults, installation, FAULT_SEC);
 const runTask = watching({
-  ...{ runs: faultRuns, installation, seed: 1, looks: 1 },
+  ...{ runs: faultRuns, installation, seed: 1, phaseCount: 1 },
   groups: [{ name: 'many', everyMs: null, rules: benchmarkRules }],
 });
 

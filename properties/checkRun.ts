@@ -50,7 +50,7 @@ export class Inspection {
     this.context = context;
     this.#properties = properties;
     this.#checkers = properties.map((property) => this.#createChecker(property));
-    const dispatch = (simEvent: SimulationEvent) => this.hear(simEvent);
+    const dispatch = (simEvent: SimulationEvent) => this.dispatch(simEvent);
     const listener =
       interceptor === null
         ? dispatch
@@ -61,13 +61,13 @@ export class Inspection {
   }
 
   /** Passes an event to the checkers that subscribe to it. */
-  hear(simEvent: SimulationEvent): void {
+  dispatch(simEvent: SimulationEvent): void {
     const checkers = this.#listeners.get(simEvent.event);
     if (checkers === undefined) return;
     for (const checker of checkers) checker.announced(simEvent);
   }
 
-  judge(run: RunDocument): Judgement[] {
+  evaluate(run: RunDocument): Judgement[] {
     return this.#properties.map((property, index) => ({
       property,
       verdict: this.#checkers[index]!.end(run),
@@ -140,6 +140,6 @@ function evaluateExperiment(experiment: Experiment, properties: readonly Propert
   const checkerSet = new Inspection(experiment.simulation, properties);
   const simulation = experiment.run();
   const { world } = simulation.cluster;
-  const judgements = checkerSet.judge(simulation.said);
+  const judgements = checkerSet.evaluate(simulation.said);
   return { judgements, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
 }

@@ -8,18 +8,18 @@ import { TICK_US } from './ticks.ts';
 
 /** A deadline, tracked separately for each Sentinel and master. */
 export interface Course {
-  readonly begins: EventName;
+  readonly startedBy: EventName;
   /** Events that meet the deadline. */
-  readonly kept: readonly EventName[];
+  readonly metBy: readonly EventName[];
   /** Events that cancel the deadline. */
-  readonly voids: readonly EventName[];
+  readonly cancelledBy: readonly EventName[];
   /** Time limit in microseconds, excluding the tick tolerance. Null if no limit applies. */
   limitUs(emitter: Speaker, context: CheckContext, begins: SimulationEvent): number | null;
   /**
    * If set, the deadline is also cancelled by any timeline action, or when another deadline of this kind
    * starts.
    */
-  readonly isBrief?: true;
+  readonly isCancelledByActivity?: true;
 }
 
 /** Name of the master that an event refers to. Empty for events about the Sentinel as a whole. */
@@ -29,7 +29,7 @@ export function masterNamed({ event, message }: SimulationEvent): string {
 
 /** The events that a checker of these deadlines must subscribe to. */
 export function heardBy(deadlines: readonly Course[]): EventName[] {
-  return [...new Set(deadlines.flatMap(({ begins, kept, voids }) => [begins, ...kept, ...voids]))];
+  return [...new Set(deadlines.flatMap(({ startedBy, metBy, cancelledBy }) => [startedBy, ...metBy, ...cancelledBy]))];
 }
 
 /** Creates a checker that verifies that all the given deadlines are met. */
@@ -56,7 +56,7 @@ export function courseChecker(context: CheckContext, deadlines: readonly Course[
     lookAt(atUs + limitUs + 1, () => {
       if (pending[index]!.get(key) !== started || !isAlive(cluster, process, incarnationId)) return;
       if (!isUndisturbed(process, atUs)) return;
-      findings.within(limitUs + 1, limitUs, `${node} waits for ${deadlines[index]!.kept[0]}`);
+      findings.expectAtMost(limitUs + 1, limitUs, `${node} waits for ${deadlines[index]!.metBy[0]}`);
     });
   };
   const cancelByPrefix = (prefix: string) => {
@@ -72,19 +72,19 @@ export function courseChecker(context: CheckContext, deadlines: readonly Course[
         return;
       }
       const key = `${incarnationId} ${masterNamed(simEvent)}`;
-      deadlines.forEach(({ begins, kept, voids, isBrief = false }, index) => {
+      deadlines.forEach(({ startedBy, metBy, cancelledBy, isCancelledByActivity = false }, index) => {
         const started = pending[index]!.get(key);
-        if (kept.includes(event) || voids.includes(event)) pending[index]!.delete(key);
-        if (started !== undefined && kept.includes(event) && isUndisturbed(process, started.sinceUs))
-          findings.within(atUs - started.sinceUs, started.limitUs, `${node} until ${event}`);
-        if (event !== begins) return;
-        if (isBrief) pending[index]!.clear();
+        if (metBy.includes(event) || cancelledBy.includes(event)) pending[index]!.delete(key);
+        if (started !== undefined && metBy.includes(event) && isUndisturbed(process, started.sinceUs))
+          findings.expectAtMost(atUs - started.sinceUs, started.limitUs, `${node} until ${event}`);
+        if (event !== startedBy) return;
+        if (isCancelledByActivity) pending[index]!.clear();
         start(simEvent, key, index);
       });
     },
     acted() {
-      deadlines.forEach(({ isBrief = false }, index) => {
-        if (isBrief) pending[index]!.clear();
+      deadlines.forEach(({ isCancelledByActivity = false }, index) => {
+        if (isCancelledByActivity) pending[index]!.clear();
       });
     },
     end: () => findings.verdict(),

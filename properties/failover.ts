@@ -32,7 +32,7 @@ export const odownNeedsQuorum: Property = {
         const limitUs = 5 * state.periods.askMs * 1000 + TICK_US;
         const reports = entries(state, master.sentinelIds).filter(({ flags }) => (flags & MASTER_DOWN) !== 0);
         for (const { name, lastMasterDownReplyUs } of reports)
-          findings.within(wallUs - lastMasterDownReplyUs, limitUs, `${node} counts a report of ${name}`);
+          findings.expectAtMost(wallUs - lastMasterDownReplyUs, limitUs, `${node} counts a report of ${name}`);
         if ((master.flags & S_DOWN) === 0 || 1 + reports.length < master.quorum) {
           findings.violate(`${node}: ${reports.length} reports of ${master.name}, quorum ${master.quorum}`);
         }
@@ -100,7 +100,7 @@ export const onePromotionAConfigEpoch: Property = {
       announced(simEvent) {
         const emitter = speakerOf(cluster, simEvent);
         if (emitter === null) return;
-        const attempt = `${emitter.life} ${emitter.master.name} ${emitter.master.failoverEpoch}`;
+        const attempt = `${emitter.incarnationId} ${emitter.master.name} ${emitter.master.failoverEpoch}`;
         if (simEvent.event === '+elected-leader') {
           if (emitter.state.currentEpoch !== emitter.master.failoverEpoch) overtakenAttempts.add(attempt);
           return;

@@ -72,7 +72,7 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
     attempt = started;
     lookAt(atUs + limitUs + 1, () => {
       if (attempt === started)
-        findings.within(limitUs + 1, limitUs, `${node}, with ${voters.length} free to vote`);
+        findings.expectAtMost(limitUs + 1, limitUs, `${node}, with ${voters.length} free to vote`);
     });
   }
 
@@ -88,7 +88,7 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
     announced(simEvent) {
       const { event, process, atUs, node } = simEvent;
       if (event === '+elected-leader' && attempt?.process === process)
-        findings.within(atUs - attempt.sinceUs, attempt.limitUs, `${node} until it is elected`);
+        findings.expectAtMost(atUs - attempt.sinceUs, attempt.limitUs, `${node} until it is elected`);
       if (attempt !== null && endsAttempt(simEvent, attempt)) attempt = null;
       if (event === '+try-failover') onAttempt(simEvent);
     },

@@ -17,7 +17,7 @@ export interface Speaker {
   /** The Sentinel's wall clock, in microseconds. */
   readonly wallUs: number;
   /** Identifies the process and its incarnation; a restart loses most in-memory state. */
-  readonly life: number;
+  readonly incarnationId: number;
 }
 
 /** Upper bound on process indexes. Redis servers have the first indexes, followed by the Sentinels. */
@@ -74,7 +74,7 @@ export function speakerAbout(cluster: Cluster, simEvent: SimulationEvent, name: 
     state,
     master,
     wallUs: wallOf(cluster, simEvent),
-    life: lifeOfSpeaker(cluster, simEvent),
+    incarnationId: lifeOfSpeaker(cluster, simEvent),
   };
 }
 

@@ -101,14 +101,14 @@ export class Findings {
   }
 
   /** Checks a duration against an upper limit. */
-  within(durationUs: number, limitUs: number, text: string): void {
+  expectAtMost(durationUs: number, limitUs: number, text: string): void {
     this.witness();
     this.observe(durationUs, limitUs);
     if (durationUs > limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);
   }
 
   /** Checks a duration against a lower limit. */
-  noSooner(durationUs: number, limitUs: number, text: string): void {
+  expectAtLeast(durationUs: number, limitUs: number, text: string): void {
     this.witness();
     this.observe(durationUs, limitUs, true);
     if (durationUs < limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);

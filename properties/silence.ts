@@ -39,7 +39,7 @@ export const sdownWithin: Property = {
         const downAfterUs = instance.downAfterMs * 1000;
         const text = `${simEvent.node}: ${name} is down`;
         if (silentUs <= downAfterUs) findings.violate(`${text} after ${moment(silentUs / 1000)}`);
-        else findings.within(silentUs, downAfterUs + TICK_US, text);
+        else findings.expectAtMost(silentUs, downAfterUs + TICK_US, text);
       },
       end: () => findings.verdict(),
     };

@@ -29,7 +29,7 @@ export const tiltLasts: Property = {
         const periodUs = 1000 * (sentinelOf(cluster, simEvent)?.periods.tiltPeriodMs ?? 0);
         const sinceUs = lastTiltUs.get(incarnationId);
         if (event === '-tilt' && sinceUs !== undefined)
-          findings.noSooner(wallUs - sinceUs, periodUs, `TILT of ${node}`);
+          findings.expectAtLeast(wallUs - sinceUs, periodUs, `TILT of ${node}`);
         // `-monitor` also cancels the check: a Sentinel without masters never tests whether TILT is over.
         if (event !== '+tilt') {
           lastTiltUs.delete(incarnationId);

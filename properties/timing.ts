@@ -54,9 +54,9 @@ export const electionWithin = deadlineProperty(
   },
   [
     {
-      begins: '+try-failover',
-      kept: ['+elected-leader', '-failover-abort-not-elected'],
-      voids: [...SUPERSEDING_EVENTS, '+vote-for-leader'],
+      startedBy: '+try-failover',
+      metBy: ['+elected-leader', '-failover-abort-not-elected'],
+      cancelledBy: [...SUPERSEDING_EVENTS, '+vote-for-leader'],
       limitUs: ({ state, master }) =>
         1000 * (Math.min(state.periods.electionTimeoutMs, master.failoverTimeoutMs) + MAX_DESYNC_MS),
     },
@@ -78,15 +78,15 @@ export const promotionWithin = deadlineProperty(
   },
   [
     {
-      begins: '+selected-slave',
-      kept: ['+failover-state-wait-promotion', '-failover-abort-slave-timeout'],
-      voids: SUPERSEDING_EVENTS,
+      startedBy: '+selected-slave',
+      metBy: ['+failover-state-wait-promotion', '-failover-abort-slave-timeout'],
+      cancelledBy: SUPERSEDING_EVENTS,
       limitUs: failoverTimeoutUs,
     },
     {
-      begins: '+failover-state-wait-promotion',
-      kept: ['+promoted-slave', '-failover-abort-slave-timeout'],
-      voids: SUPERSEDING_EVENTS,
+      startedBy: '+failover-state-wait-promotion',
+      metBy: ['+promoted-slave', '-failover-abort-slave-timeout'],
+      cancelledBy: SUPERSEDING_EVENTS,
       limitUs: failoverTimeoutUs,
     },
   ],
@@ -104,10 +104,10 @@ export const promotedSoon = deadlineProperty(
   },
   [
     {
-      begins: '+failover-state-wait-promotion',
-      kept: ['+promoted-slave'],
-      voids: [...SUPERSEDING_EVENTS, '-failover-abort-slave-timeout'],
-      isBrief: true,
+      startedBy: '+failover-state-wait-promotion',
+      metBy: ['+promoted-slave'],
+      cancelledBy: [...SUPERSEDING_EVENTS, '-failover-abort-slave-timeout'],
+      isCancelledByActivity: true,
       limitUs: (emitter, { cluster }, { process }) => {
         const { state, master } = emitter;
         // A second leader would make the replica replicate from the one it chose itself.
@@ -137,11 +137,11 @@ export const switchWithin = deadlineProperty(
   },
   [
     {
-      begins: '+promoted-slave',
-      kept: ['+switch-master'],
+      startedBy: '+promoted-slave',
+      metBy: ['+switch-master'],
       // S-RECONF-8: the failover stalls while the promoted replica is down, and any `+sdown` may refer to
       // that replica.
-      voids: ['+sdown', '+config-update-from'],
+      cancelledBy: ['+sdown', '+config-update-from'],
       limitUs: (emitter) => {
         const { state, master } = emitter;
         const isReplicaDown = entries(state, master.replicaIds).some(({ flags }) => (flags & S_DOWN) !== 0);
@@ -186,7 +186,7 @@ function retryChecker({ cluster }: CheckContext): Checker {
       starts.set(key, { wallUs, voted: before?.voted ?? 0 });
       if (before === undefined) return;
       const limitUs = 2 * failoverTimeoutUs(emitter);
-      findings.noSooner(wallUs - before.wallUs, limitUs, `${simEvent.node} tries again after`);
+      findings.expectAtLeast(wallUs - before.wallUs, limitUs, `${simEvent.node} tries again after`);
     },
     end: () => findings.verdict(),
   };
@@ -236,7 +236,7 @@ export const oneStepATick: Property = {
         const before = last.get(key);
         last.set(key, { step, atUs: simEvent.atUs });
         if (before === undefined || before.step !== step - 1) return;
-        findings.noSooner(simEvent.atUs - before.atUs, MIN_TICK_US, `${simEvent.node} goes on`);
+        findings.expectAtLeast(simEvent.atUs - before.atUs, MIN_TICK_US, `${simEvent.node} goes on`);
       },
       end: () => findings.verdict(),
     };

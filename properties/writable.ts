@@ -107,7 +107,7 @@ export const fencedInTime: Property = {
       const limitUs = (minReplicasMaxLagSec + 1) * SECOND_US + RECOUNT_INTERVAL_US;
       if (!interference.isFreeSince(process, nowUs - limitUs)) return;
       const ageUs = lag * SECOND_US + (wallUs % SECOND_US);
-      findings.within(ageUs, limitUs, `${processes[process]!.name} refuses writes`);
+      findings.expectAtMost(ageUs, limitUs, `${processes[process]!.name} refuses writes`);
     };
     return {
       announced({ event, process, atUs }) {

@@ -84,7 +84,7 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
     timeMs,
     processes: workers ?? null,
     worker,
-    judgeLaws,
+    evaluateProperties: judgeLaws,
     progress,
   };
   const result = await search(plan, searchOptions, controller.signal).finally(bar.clear);

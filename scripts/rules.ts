@@ -8,4 +8,4 @@ import { renderCoverage } from './rules/table.ts';
 
 const coverage = ruleCoverage(fileURLToPath(new URL('..', import.meta.url)));
 process.stdout.write(`${renderCoverage(coverage)}\n`);
-process.exitCode = coverage.faults.length > 0 ? 1 : 0;
+process.exitCode = coverage.problems.length > 0 ? 1 : 0;

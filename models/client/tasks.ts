@@ -19,36 +19,36 @@ export type Wanted = 'read' | 'job' | 'message';
 
 interface CommandDefinition {
   /** The kind of data that the command receives. Null for a write command. */
-  readonly wants: Wanted | null;
+  readonly receives: Wanted | null;
   request(task: Task, key: string): Request;
   /** Extracts the received value from a message. Null if the message carries none. */
-  textIn?(task: Task, message: Message): string | null;
+  extractValue?(task: Task, message: Message): string | null;
 }
 
 const COMMANDS: Readonly<Record<TaskCommand, CommandDefinition>> = {
-  SET: { wants: null, request: (_, key) => ({ kind: 'SET', key, value: key }) },
+  SET: { receives: null, request: (_, key) => ({ kind: 'SET', key, value: key }) },
   GET: {
-    wants: 'read',
+    receives: 'read',
     request: (_, key) => ({ kind: 'GET', key }),
-    textIn: (_, message) => (message.kind === 'bulk' ? (message.text ?? '') : null),
+    extractValue: (_, message) => (message.kind === 'bulk' ? (message.text ?? '') : null),
   },
-  RPUSH: { wants: null, request: ({ name }, key) => ({ kind: 'RPUSH', key: name, values: [key] }) },
+  RPUSH: { receives: null, request: ({ name }, key) => ({ kind: 'RPUSH', key: name, values: [key] }) },
   BLPOP: {
-    wants: 'job',
+    receives: 'job',
     request: ({ name, timeoutMs }) => ({ kind: 'BLPOP', keys: [name], timeoutMs }),
-    textIn(_, message) {
+    extractValue(_, message) {
       const item = message.kind === 'array' ? message.items?.[1] : undefined;
       return item?.kind === 'bulk' ? item.text : null;
     },
   },
   PUBLISH: {
-    wants: null,
+    receives: null,
     request: ({ name }, key) => ({ kind: 'PUBLISH', channel: name, payload: key }),
   },
   SUBSCRIBE: {
-    wants: 'message',
+    receives: 'message',
     request: ({ name }) => ({ kind: 'SUBSCRIBE', channels: [name] }),
-    textIn: ({ name }, message) =>
+    extractValue: ({ name }, message) =>
       message.kind === 'message' && message.channel === name ? String(message.payload) : null,
   },
 };
@@ -61,7 +61,7 @@ export function requestOf(task: Task, key: string): Request {
 }
 
 export function wantedBy({ command }: Task): Wanted | null {
-  return COMMANDS[command].wants;
+  return COMMANDS[command].receives;
 }
 
 /** The data that a client has received, with arrival times. */
@@ -78,7 +78,7 @@ export function receivedBy(wanted: Wanted | null): Received | null {
 
 /** Records the value in a message. Returns false if the message carries no value for this task. */
 export function receive(task: Task, received: Received, host: Host, message: Message): boolean {
-  const text = COMMANDS[task.command].textIn?.(task, message) ?? null;
+  const text = COMMANDS[task.command].extractValue?.(task, message) ?? null;
   if (text === null) return false;
   received.atUs.push(host.nowUs);
   if (received.wanted !== 'read') received.texts.push(text);

@@ -19,8 +19,8 @@ function escapeCell(text: string): string {
 }
 
 function tableText(): string {
-  const rows = RULES.map(({ id, severity, when, costs, mend, source }) =>
-    [`\`${id}\``, severity, when, costs, mend, source].map(escapeCell).join(' | '),
+  const rows = RULES.map(({ id, severity, when, costs, fix, source }) =>
+    [`\`${id}\``, severity, when, costs, fix, source].map(escapeCell).join(' | '),
   );
   return [
     '| rule | | applies when | what it costs | to mend it | source |',

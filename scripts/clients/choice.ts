@@ -16,9 +16,9 @@ function totalCostMs(results: Table, { client }: Configuration): number {
 }
 
 export interface Chosen {
-  readonly plain: Configuration;
+  readonly defaults: Configuration;
   /** The recommended configuration. Null if none of the simulated options help. */
-  readonly mended: Configuration | null;
+  readonly recommended: Configuration | null;
 }
 
 /** Returns a recommendation for each library, starting with the library whose defaults perform worst. */
@@ -29,6 +29,6 @@ export function choose(results: Table): readonly Chosen[] {
     const best = all.reduce((one, next) =>
       totalCostMs(results, next) < totalCostMs(results, one) - MIN_SAVING_MS ? next : one,
     );
-    return { plain: first, mended: best === first ? null : best };
+    return { defaults: first, recommended: best === first ? null : best };
   });
 }

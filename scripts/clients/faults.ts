@@ -37,9 +37,9 @@ const NODES = [...SERVERS, ...SENTINELS];
 export interface Fault {
   /** The heading of the fault's table column. */
   readonly title: string;
-  readonly meaning: string;
+  readonly description: string;
   /** True if the master becomes unusable and a replica is promoted. */
-  readonly isDeath: boolean;
+  readonly isMasterFailure: boolean;
   readonly durationSec: number;
   /** A longer write interval for long runs. Defaults to `CLUSTER.writeMs`. */
   readonly writeMs?: number;
@@ -51,55 +51,55 @@ export interface Fault {
 export const FAULTS = {
   crash: {
     title: 'crash',
-    meaning: 'The process of the master is killed and stays away.',
-    isDeath: true,
+    description: 'The process of the master is killed and stays away.',
+    isMasterFailure: true,
     durationSec: 25,
     timeline: beginAt(crash(['r1']), 0),
     recordings: ['clients-crash', 'go-redis-crash', 'lettuce-crash'],
   },
   hang: {
     title: `hang of ${PAUSE_SEC} s`,
-    meaning: `The process of the master is stopped for ${PAUSE_SEC} s, as by a disk that does not answer or a paused virtual machine; its connections stay.`,
-    isDeath: true,
+    description: `The process of the master is stopped for ${PAUSE_SEC} s, as by a disk that does not answer or a paused virtual machine; its connections stay.`,
+    isMasterFailure: true,
     durationSec: PAUSE_SEC + 25,
     timeline: during(pause(['r1']), 0, PAUSE_SEC * SECOND_US),
     recordings: ['clients-freeze', 'go-redis-freeze', 'lettuce-freeze'],
   },
   unreachable: {
     title: `unreachable for ${UNREACHABLE_SEC} s`,
-    meaning: `The machine of the master loses its network for ${UNREACHABLE_SEC} s. Where packets just vanish on the way, as behind a firewall, who has no time-out waits for ${BLACKHOLE_OUTAGE_SEC} s: the kernel repeats less and less often what was not acknowledged.`,
-    isDeath: true,
+    description: `The machine of the master loses its network for ${UNREACHABLE_SEC} s. Where packets just vanish on the way, as behind a firewall, who has no time-out waits for ${BLACKHOLE_OUTAGE_SEC} s: the kernel repeats less and less often what was not acknowledged.`,
+    isMasterFailure: true,
     durationSec: UNREACHABLE_SEC + 25,
     timeline: during(isolate(['r1']), 0, UNREACHABLE_SEC * SECOND_US),
     recordings: ['clients-unreachable', 'go-redis-unreachable'],
   },
   machine: {
     title: 'machine lost, with its Sentinel',
-    meaning:
+    description:
       'The machine of the master loses its power for good, and with it the Sentinel that clients ask first.',
-    isDeath: true,
+    isMasterFailure: true,
     durationSec: 2100,
     writeMs: 500,
     timeline: beginAt(powerOff(['r1', 's1']), 0),
   },
   planned: {
     title: 'planned failover',
-    meaning: 'An operator types `SENTINEL FAILOVER` at the first Sentinel.',
-    isDeath: false,
+    description: 'An operator types `SENTINEL FAILOVER` at the first Sentinel.',
+    isMasterFailure: false,
     durationSec: 25,
     timeline: beginAt(plannedFailover(['s1'], 'mymaster'), 0),
   },
   restart: {
     title: 'whole cluster restarted',
-    meaning: `All servers and Sentinels are shut down and started again ${RESTART_SEC} s later.`,
-    isDeath: false,
+    description: `All servers and Sentinels are shut down and started again ${RESTART_SEC} s later.`,
+    isMasterFailure: false,
     durationSec: RESTART_SEC + 20,
     timeline: during(shutdown(NODES), 0, RESTART_SEC * SECOND_US),
   },
   loss: {
     title: `${LOSS.percent} % of packets lost`,
-    meaning: `Between all machines ${LOSS.percent} % of packets are lost, for ${LOSS.sec} s.`,
-    isDeath: false,
+    description: `Between all machines ${LOSS.percent} % of packets are lost, for ${LOSS.sec} s.`,
+    isMasterFailure: false,
     durationSec: LOSS.sec + 10,
     timeline: during(packetLoss(null, LOSS.percent * 10_000), 0, LOSS.sec * SECOND_US),
   },

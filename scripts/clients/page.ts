@@ -15,7 +15,7 @@ export const GUARD = 'min-replicas-to-write 1';
 export const GUARDED = ['hang', 'planned'] as const satisfies readonly FaultName[];
 export type Guarded = Readonly<Record<(typeof GUARDED)[number], Measured>>;
 
-const MASTER_FAILURES = FAULT_NAMES.filter((name) => FAULTS[name].isDeath);
+const MASTER_FAILURES = FAULT_NAMES.filter((name) => FAULTS[name].isMasterFailure);
 
 /** A client counts as stuck on the dead master if its outage exceeds the failover time by this factor. */
 const STUCK_FACTOR = 3;
@@ -49,7 +49,7 @@ function longestWaitMs(results: Table, { client }: Configuration): number {
 // --- Summary: libraries that stay on a dead master --------------------------------------------------------------
 
 const isStuck = (results: Table, fault: FaultName, { waitMs }: Outcome) =>
-  FAULTS[fault].isDeath && waitMs > STUCK_FACTOR * results[fault].switchMs!;
+  FAULTS[fault].isMasterFailure && waitMs > STUCK_FACTOR * results[fault].switchMs!;
 
 const code = (text: string) => `\`${text}\``;
 
@@ -60,11 +60,11 @@ function recommendationTable(results: Table, recommendations: readonly Chosen[])
     'what mends it',
     'the longest wait then',
   ];
-  const rows = recommendations.map(({ plain, mended }) => [
-    linkOf(plain),
-    waitText(longestWaitMs(results, plain)),
-    mended === null ? noRecommendationText(results, plain) : optionsSummary(mended),
-    waitText(longestWaitMs(results, mended ?? plain)),
+  const rows = recommendations.map(({ defaults, recommended }) => [
+    linkOf(defaults),
+    waitText(longestWaitMs(results, defaults)),
+    recommended === null ? noRecommendationText(results, defaults) : optionsSummary(recommended),
+    waitText(longestWaitMs(results, recommended ?? defaults)),
   ]);
   return tableOf(head, rows);
 }
@@ -82,8 +82,8 @@ const noRecommendationText = (results: Table, plain: Configuration) =>
 function introduction(results: Table, recommendations: readonly Chosen[]): string {
   const switches = MASTER_FAILURES.map((fault) => results[fault].switchMs!);
   const stuck = recommendations
-    .filter(({ plain }) => isStuckInAnyFault(results, plain))
-    .map(({ plain }) => ({ name: plain.library, waitMs: longestWaitMs(results, plain) }));
+    .filter(({ defaults }) => isStuckInAnyFault(results, defaults))
+    .map(({ defaults }) => ({ name: defaults.library, waitMs: longestWaitMs(results, defaults) }));
   const names = list(stuck.filter(({ waitMs }) => waitMs >= MINUTES_FROM_MS).map(({ name }) => name));
   const others = stuck
     .filter(({ waitMs }) => waitMs < MINUTES_FROM_MS)
@@ -95,7 +95,7 @@ master for minutes${others.join('')}. These options mend it; what they cost stan
 
 // --- The table of libraries and faults --------------------------------------------------------------------------
 
-function rowsOf(results: Table, { plain, mended }: Chosen): string[][] {
+function rowsOf(results: Table, { defaults, recommended }: Chosen): string[][] {
   const simulated = (configuration: Configuration) =>
     FAULT_NAMES.map((fault) => {
       const outcome = results[fault].outcomes.get(configuration.client)!;
@@ -108,9 +108,9 @@ function rowsOf(results: Table, { plain, mended }: Chosen): string[][] {
     return cells.some((cell) => cell !== '') ? [['*recorded*', ...cells]] : [];
   };
   return [
-    [linkOf(plain), ...simulated(plain)],
-    ...recorded(plain),
-    ...(mended === null ? [] : [['with the options below', ...simulated(mended)], ...recorded(mended)]),
+    [linkOf(defaults), ...simulated(defaults)],
+    ...recorded(defaults),
+    ...(recommended === null ? [] : [['with the options below', ...simulated(recommended)], ...recorded(recommended)]),
   ];
 }
 
@@ -124,16 +124,16 @@ function faultTable(results: Table, recommendations: readonly Chosen[]): string 
 
 // --- The section for one library --------------------------------------------------------------------------------
 
-function librarySection(results: Table, { plain, mended }: Chosen): string {
-  const { library } = plain;
+function librarySection(results: Table, { defaults, recommended }: Chosen): string {
+  const { library } = defaults;
   const title = `### ${library}`;
-  if (mended === null) return `${title}\n\n${noRecommendationText(results, plain)}`;
+  if (recommended === null) return `${title}\n\n${noRecommendationText(results, defaults)}`;
   const snippet = writingOf(library);
-  const costs = pathsOf(mended.options).flatMap((path) => {
+  const costs = pathsOf(recommended.options).flatMap((path) => {
     const cost = snippet.costs[path];
     return cost === undefined ? [] : [`- ${cost}`];
   });
-  const block = `\`\`\`${snippet.language}\n${snippet.code(mended.options)}\n\`\`\``;
+  const block = `\`\`\`${snippet.language}\n${snippet.code(recommended.options)}\n\`\`\``;
   return [title, snippet.caution ?? '', block, costs.join('\n')].filter((part) => part !== '').join('\n\n');
 }
 
@@ -145,10 +145,10 @@ function minReplicasTable(
   recommendations: readonly Chosen[],
 ): string {
   const head = GUARDED.flatMap((fault) => [FAULTS[fault].title as string, `with ${code(GUARD)}`]);
-  const rows = recommendations.map(({ plain }) => [
-    nameOf(plain),
+  const rows = recommendations.map(({ defaults }) => [
+    nameOf(defaults),
     ...GUARDED.flatMap((fault) =>
-      [results, minReplicasResults].map((each) => outcomeText(each[fault].outcomes.get(plain.client)!)),
+      [results, minReplicasResults].map((each) => outcomeText(each[fault].outcomes.get(defaults.client)!)),
     ),
   ]);
   return tableOf(['as it comes', ...head], rows);
@@ -159,10 +159,10 @@ function minReplicasTable(
 export function pageText(results: Table, minReplicasResults: Guarded): string {
   const recommendations = choose(results);
   const faults = FAULT_NAMES.map((name) => {
-    const { title, meaning, writeMs }: Fault = FAULTS[name];
+    const { title, description, writeMs }: Fault = FAULTS[name];
     const pace =
       writeMs === undefined ? '' : ` This run is long, and applications write every ${setting(writeMs)}.`;
-    return `- **${title}**: ${meaning}${pace}`;
+    return `- **${title}**: ${description}${pace}`;
   });
   const { downAfterSec, failoverTimeoutSec, writeMs } = CLUSTER;
   return `# Your client library decides how long an outage is

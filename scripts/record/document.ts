@@ -45,10 +45,10 @@ export function documentOf({ scenario, seed }: Plan, observations: Seen): RunDoc
   const failovers = failoversOf(events, sentinels);
   const master = final.find((view) => 'role' in view && view.role === 'master')?.node ?? '';
   const servers = scenario.deployment.redis.map(({ name }) => name);
-  const nodeNoted = (hostAndPort: string) => names.get(hostAndPort.slice(0, hostAndPort.lastIndexOf(':')));
+  const nodeAtEndpoint = (hostAndPort: string) => names.get(hostAndPort.slice(0, hostAndPort.lastIndexOf(':')));
   // Recorded servers have no maxmemory, so nothing is evicted.
   const isEvicted = () => false;
-  const history = { events, actions, zeroUs, nodeNoted, isEvicted, servers, master };
+  const history = { events, actions, zeroUs, nodeAtEndpoint, isEvicted, servers, master };
   const all = observations.clients.map(({ state }) => state);
   const clients = scenario.clients.flatMap((client) => {
     const names = processesOf(client);

@@ -24,7 +24,7 @@ async function finalView(
   namesByAddress: NamesByAddress,
 ): Promise<FinalView[]> {
   const down: FinalView[] = [{ node: node.name, down: true }];
-  if (!servers.isAwake(node.name)) return down;
+  if (!servers.isResponsive(node.name)) return down;
   const requests = node.kind === 'redis' ? [['INFO'], ['DBSIZE']] : [['SENTINEL', 'MASTERS']];
   const replies = await converse(servers.controlOf(node.name), requests);
   if (replies === null) return down;

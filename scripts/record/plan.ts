@@ -37,7 +37,7 @@ export interface Plan {
    * True if the timeline makes hostnames unresolvable. Nodes are then configured with hostnames instead of
    * addresses.
    */
-  readonly looksNamesUp: boolean;
+  readonly usesHostnames: boolean;
   /** Maps hostnames, aliases and simulated addresses to real addresses. */
   namesToAddresses(network: Network): Map<string, string>;
 }
@@ -62,7 +62,7 @@ export function planOf(scenario: Scenario, seed: number): Plan {
     machines,
     nodes: [...deployment.redis, ...deployment.sentinels],
     clients,
-    looksNamesUp: scenario.timeline.some(({ verb }) => verb.do === 'names'),
+    usesHostnames: scenario.timeline.some(({ verb }) => verb.do === 'names'),
     namesToAddresses(network) {
       const names = new Map<string, string>();
       for (const { name, address } of machines) {

@@ -37,7 +37,7 @@ export async function recordAll(
     programs,
     hasNamespaces,
     interrupted,
-    tell: (seed, text) => log(`seed ${seed}: ${text}`),
+    log: (seed, text) => log(`seed ${seed}: ${text}`),
   };
   const networkKind = hasNamespaces ? 'network namespaces' : 'loopback addresses';
   const priority = isRealTime ? 'real-time priority' : 'no priority';

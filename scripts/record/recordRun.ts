@@ -33,12 +33,12 @@ export interface Studio {
   readonly programs: Programs;
   readonly hasNamespaces: boolean;
   readonly interrupted: AbortSignal;
-  tell(seed: number, text: string): void;
+  log(seed: number, text: string): void;
 }
 
 /** The resources of one running cluster. */
 interface Session {
-  readonly studio: Studio;
+  readonly context: Studio;
   readonly plan: Plan;
   readonly network: Network;
   readonly names: Names | null;
@@ -61,14 +61,14 @@ export async function recordRun(context: Studio, seed: number, slot: number): Pr
   let names: Names | null = null;
   let servers: Servers | null = null;
   try {
-    const machines = plan.looksNamesUp ? [...plan.machines, NAME_SERVER] : plan.machines;
+    const machines = plan.usesHostnames ? [...plan.machines, NAME_SERVER] : plan.machines;
     network = context.hasNamespaces
       ? await openNamespaces(`sentinelsim-${process.pid}-${slot}`, machines)
       : openLoopback(slot, machines);
-    if (plan.looksNamesUp) names = new Names(plan, network, folder);
+    if (plan.usesHostnames) names = new Names(plan, network, folder);
     await names?.open();
     servers = new Servers(plan, network, names, context.programs, folder);
-    return await runSession({ studio: context, plan, network, names, servers, clients, folder });
+    return await runSession({ context, plan, network, names, servers, clients, folder });
   } finally {
     clients.kill();
     await servers?.killAll();
@@ -81,13 +81,13 @@ export async function recordRun(context: Studio, seed: number, slot: number): Pr
 const LATENESS_WARNING_US = 20_000;
 
 async function runSession(session: Session): Promise<RunDocument> {
-  const { studio, plan, network, names, servers, clients, folder } = session;
+  const { context, plan, network, names, servers, clients, folder } = session;
   const { scenario } = plan;
   clients.launch(plan, network, folder);
-  await startDataNodes(plan, servers, studio.interrupted);
-  await startSentinels(plan, servers, studio.interrupted);
+  await startDataNodes(plan, servers, context.interrupted);
+  await startSentinels(plan, servers, context.interrupted);
   const zeroUs = Math.ceil((nowUs() + plan.settleUs) / 1000) * 1000;
-  studio.tell(plan.seed, `settling for ${(plan.settleUs / 1e6).toFixed(1)} s`);
+  context.log(plan.seed, `settling for ${(plan.settleUs / 1e6).toFixed(1)} s`);
 
   const endUs = zeroUs + scenario.durationUs;
   const started = plan.clients.map((client) => {
@@ -101,16 +101,16 @@ async function runSession(session: Session): Promise<RunDocument> {
   const timeline = new Timeline({ servers, network, names, roles, addresses }, zeroUs);
   const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs);
   // Timeline entries with negative times run before time zero.
-  await Promise.all([timeline.play(entries, studio.interrupted), logStart(session, zeroUs)]);
-  await waitUntil(endUs, studio.interrupted);
+  await Promise.all([timeline.run(entries, context.interrupted), logStart(session, zeroUs)]);
+  await waitUntil(endUs, context.interrupted);
   if (timeline.latenessUs > LATENESS_WARNING_US) {
     const lateMs = Math.round(timeline.latenessUs / 1000);
-    studio.tell(plan.seed, `this machine is busy: what the timeline does was up to ${lateMs} ms late`);
+    context.log(plan.seed, `this machine is busy: what the timeline does was up to ${lateMs} ms late`);
   }
 
   const final = await finalViews(plan, servers, namesByAddress);
   return documentOf(plan, {
-    version: studio.programs.version,
+    version: context.programs.version,
     zeroUs,
     endUs,
     logged: collectLoggedEvents(plan, servers),
@@ -121,9 +121,9 @@ async function runSession(session: Session): Promise<RunDocument> {
   });
 }
 
-async function logStart({ studio, plan }: Session, zeroUs: number): Promise<void> {
-  await waitUntil(zeroUs, studio.interrupted);
-  studio.tell(plan.seed, `recording for ${(plan.scenario.durationUs / 1e6).toFixed(1)} s`);
+async function logStart({ context, plan }: Session, zeroUs: number): Promise<void> {
+  await waitUntil(zeroUs, context.interrupted);
+  context.log(plan.seed, `recording for ${(plan.scenario.durationUs / 1e6).toFixed(1)} s`);
 }
 
 function collectLoggedEvents(plan: Plan, servers: Servers): LoggedEvent[] {

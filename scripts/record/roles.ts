@@ -80,7 +80,7 @@ export class Roles {
   }
 
   async #ask(name: string, args: readonly string[]): Promise<RespJson> {
-    return this.#servers.isAwake(name) ? ask(this.#servers.controlOf(name), args, QUERY_TIMEOUT_MS) : null;
+    return this.#servers.isResponsive(name) ? ask(this.#servers.controlOf(name), args, QUERY_TIMEOUT_MS) : null;
   }
 
   #lastLeader(): string | undefined {

@@ -67,7 +67,7 @@ export class Servers {
     const program = kind === 'redis' ? this.#programs.server : this.#programs.sentinel;
     const command: [string, string[]] = [program, [this.#confOf(name)]];
     const [file, args] = this.#network.command(name, ...(this.#names?.command(...command) ?? command));
-    const log = openSync(this.logOf(name), 'a');
+    const log = openSync(this.logPathOf(name), 'a');
     const child = spawn(file, args, {
       cwd: this.#folderOf(name),
       // Log timestamps are parsed as UTC.
@@ -105,7 +105,7 @@ export class Servers {
   }
 
   /** True if the process is running and not paused by SIGSTOP. */
-  isAwake(name: string): boolean {
+  isResponsive(name: string): boolean {
     return this.isRunning(name) && !this.#paused.has(name);
   }
 
@@ -127,12 +127,12 @@ export class Servers {
     return { socketPath: this.#socketOf(name), password: this.node(name).config.requirepass };
   }
 
-  logOf(name: string): string {
+  logPathOf(name: string): string {
     return join(this.#folderOf(name), 'log');
   }
 
   log(name: string): string {
-    return existsSync(this.logOf(name)) ? readFileSync(this.logOf(name), 'utf8') : '';
+    return existsSync(this.logPathOf(name)) ? readFileSync(this.logPathOf(name), 'utf8') : '';
   }
 
   /** Returns a Sentinel's id, which it writes to its configuration file on first start. Null before that. */

@@ -24,7 +24,7 @@ export interface Stage {
 
 interface Step {
   readonly atUs: number;
-  readonly verb: Action;
+  readonly action: Action;
   /** The earlier step that this step reverts. Null for a regular step. */
   readonly undoes: Step | null;
 }
@@ -51,7 +51,7 @@ export class Timeline {
     this.#zeroUs = zeroUs;
   }
 
-  async play(entries: readonly TimelineEntry[], interrupted: AbortSignal): Promise<void> {
+  async run(entries: readonly TimelineEntry[], interrupted: AbortSignal): Promise<void> {
     for (const step of stepsOf(entries)) {
       await waitUntil(this.#zeroUs + step.atUs, interrupted);
       this.latenessUs = Math.max(this.latenessUs, nowUs() - this.#zeroUs - step.atUs);
@@ -69,11 +69,11 @@ export class Timeline {
   }
 
   async #runStep(step: Step): Promise<void> {
-    const { verb, undoes } = step;
-    const groups = undoes === null ? await this.#resolve(verb) : this.#targets.get(undoes)!;
+    const { action, undoes } = step;
+    const groups = undoes === null ? await this.#resolve(action) : this.#targets.get(undoes)!;
     this.#targets.set(step, groups);
-    if (undoes === null) await this.#apply(verb, groups);
-    else await this.#undo(verb, groups);
+    if (undoes === null) await this.#apply(action, groups);
+    else await this.#undo(action, groups);
   }
 
   #resolve(action: Action): Promise<Groups> {
@@ -185,9 +185,9 @@ export class Timeline {
  */
 function stepsOf(entries: readonly TimelineEntry[]): Step[] {
   const steps = entries.flatMap(({ atUs, verb }): Step[] => {
-    const step: Step = { atUs, verb, undoes: null };
+    const step: Step = { atUs, action: verb, undoes: null };
     const forUs = 'forUs' in verb ? verb.forUs : null;
-    return forUs === null ? [step] : [step, { atUs: atUs + forUs, verb, undoes: step }];
+    return forUs === null ? [step] : [step, { atUs: atUs + forUs, action: verb, undoes: step }];
   });
   return steps.sort((a, b) => a.atUs - b.atUs);
 }

@@ -40,7 +40,7 @@ export interface Coverage {
   readonly rows: readonly Row[];
   readonly quirks: number;
   /** One line per coverage problem. Empty if everything is covered. */
-  readonly faults: readonly string[];
+  readonly problems: readonly string[];
 }
 
 function addTo<Key>(table: Map<Key, string[]>, key: Key, value: string): void {
@@ -148,7 +148,7 @@ export function judge(catalogue: Catalogue, citations: Evidence): Coverage {
     ...untested.map(({ number, title }) => `quirk ${number} (${title}): no title of a test names it`),
     ...findUnknownIds(catalogue, citations),
   ];
-  return { rows, quirks: catalogue.quirks.length - untested.length, faults: problems };
+  return { rows, quirks: catalogue.quirks.length - untested.length, problems };
 }
 
 /** Computes the rule coverage of the project in the folder `root`. */

@@ -43,7 +43,7 @@ function countWithStatus(rows: readonly Row[], status: Standing): number {
 }
 
 /** Renders the table, the totals and the list of problems. */
-export function renderCoverage({ rows, quirks, faults }: Coverage): string {
+export function renderCoverage({ rows, quirks, problems }: Coverage): string {
   const head = `${'rule'.padEnd(ID_WIDTH)} ${'implemented in (← follows from)'.padEnd(FILES_WIDTH)} tested by`;
   const partial = rows.filter(({ inPart }) => inPart).length;
   const totals = [
@@ -52,6 +52,6 @@ export function renderCoverage({ rows, quirks, faults }: Coverage): string {
     `${countWithStatus(rows, 'unmodelled')} not modelled (docs/fidelity.md), ${countWithStatus(rows, 'missing')} missing. ${quirks} quirks tested.`,
   ];
   const problemLines =
-    faults.length === 0 ? [] : ['', 'Not as it should be:', ...faults.map((one) => `  ${one}`)];
+    problems.length === 0 ? [] : ['', 'Not as it should be:', ...problems.map((one) => `  ${one}`)];
   return [head, ...rows.map((row) => formatRow(row).trimEnd()), '', ...totals, ...problemLines].join('\n');
 }

@@ -36,8 +36,8 @@ function simulatedFailoversMs(): number[] {
   const [variant] = studyOf(['down-after-milliseconds=5000']).variants;
   const { scenario } = variant!;
   return Array.from({ length: SEEDS }, (_, run) => {
-    const { blows, seed } = drawn(scenario, DEATH, 1, run);
-    return measureFault(scenario, blows, seed).failover!;
+    const { injections, seed } = drawn(scenario, DEATH, 1, run);
+    return measureFault(scenario, injections, seed).failover!;
   });
 }
 

@@ -28,7 +28,7 @@ export function compareScenario(name: string, seeds: number): ScenarioComparison
   const scenario = scenarioOf(name);
   const observer = new Observer(scenario);
   const prepared = { scenario, isDeployment: false, path: name };
-  const observe = (document: unknown) => observer.observe(comparedDocument.parse(document));
+  const observe = (document: unknown) => observer.normalize(comparedDocument.parse(document));
   const recorded = recordings.map(observe);
   const hasOnlyClients = recorded.every(({ events, finalFacts }) => events.length + finalFacts.length === 0);
   const asRecorded = (run: Observed) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);

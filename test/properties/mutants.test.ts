@@ -517,7 +517,7 @@ function evaluateMutant(
   const simulation = new Simulation(prepared, seed);
   const checkerSet = new Inspection(simulation, [property], intercept);
   simulation.runTo();
-  return checkerSet.judge(after(simulation.document(), checkerSet.context))[0]!.verdict;
+  return checkerSet.evaluate(after(simulation.document(), checkerSet.context))[0]!.verdict;
 }
 
 const holdingNames = catalogue.filter(({ holds }) => holds).map(({ name }) => name);

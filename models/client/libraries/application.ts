@@ -51,22 +51,22 @@ export interface Shares {
 /** The state of an application process. `LibraryState` is the library model's private state. */
 export interface Application<LibraryState = unknown> extends WriteRecord {
   readonly spec: ApplicationSpec;
-  readonly own: LibraryState;
+  readonly state: LibraryState;
   /** True while a write has been handed to the library and has not completed. */
   isWriting: boolean;
   nextWriteUs: number;
   /** The last message received, and the connection it arrived on. */
-  heard: Message | null;
-  heardOver: ConnectionId;
+  lastMessage: Message | null;
+  lastMessageConnection: ConnectionId;
   /** The connection that carries the application's subscription; 0 if it has none. */
   subscription: ConnectionId;
   /** The firing time of each library timer in microseconds, indexed like {@link Library.timers}. */
   readonly timers: number[];
-  readonly luck: RandomStream;
+  readonly rng: RandomStream;
   readonly timerLatenessUs: number;
   /** The fraction of time in which other programs occupy the application's CPU core. */
   readonly busy: number;
-  readonly queueLuck: RandomStream;
+  readonly schedulerRng: RandomStream;
 }
 
 type Handler<LibraryState> = (application: Application<LibraryState>, host: Host) => void;
@@ -98,7 +98,7 @@ export interface Library<LibraryState> {
   /** The handler of each timer, indexed like {@link Application.timers}. */
   readonly timers: readonly Handler<LibraryState>[];
   /** Called after each message on the subscription's connection. */
-  listened?: Handler<LibraryState>;
+  subscriptionMessage?: Handler<LibraryState>;
 }
 
 export function createApplication<LibraryState>(
@@ -120,17 +120,17 @@ export function createApplication<LibraryState>(
     refused: [],
     received: receivedBy(wantedBy(spec.task)),
     spec,
-    own: library.create(spec),
+    state: library.create(spec),
     isWriting: false,
     nextWriteUs: host.nowUs + spec.firstWriteUs,
-    heard: null,
-    heardOver: 0,
+    lastMessage: null,
+    lastMessageConnection: 0,
     subscription: 0,
     timers: library.timers.map(() => NEVER),
-    luck: rng,
+    rng,
     timerLatenessUs: drawFrom(rng, TIMER_LATENESS_US),
     busy: drawCpuLoad(schedulerRng, spec.busy === null ? BUSY_SHARES : [spec.busy]),
-    queueLuck: schedulerRng,
+    schedulerRng,
   };
 }
 
@@ -161,10 +161,10 @@ export function acknowledge(application: Application, host: Host): void {
  * next one is sent immediately.
  */
 function completeRead(application: Application, host: Host): void {
-  const { task, received, heard, heardOver } = application;
-  receive(task, received!, host, heard!);
+  const { task, received, lastMessage, lastMessageConnection } = application;
+  receive(task, received!, host, lastMessage!);
   if (task.command === 'SUBSCRIBE') {
-    application.subscription = heardOver;
+    application.subscription = lastMessageConnection;
     return;
   }
   if (task.command === 'BLPOP') application.nextWriteUs = host.nowUs;
@@ -217,7 +217,7 @@ export function sendWrite(
 
 /** Draws how late the application wakes for its next write, in microseconds. */
 function drawWriteLatenessUs(application: Application): number {
-  const lateUs = drawBelow(application.luck, application.timerLatenessUs);
+  const lateUs = drawBelow(application.rng, application.timerLatenessUs);
   return hasExplicitLoad(application) ? lateUs + drawRunQueueLength(application) * WAKEUP_SLICE_US : lateUs;
 }
 
@@ -235,7 +235,7 @@ export function firesAtUs(application: Application, host: Host, delayUs: number 
 }
 
 function oversleepUs(application: Application, delayUs: number): number {
-  const slackUs = drawBelow(application.queueLuck, Math.ceil(delayUs * TIMER_SLACK * application.busy) + 1);
+  const slackUs = drawBelow(application.schedulerRng, Math.ceil(delayUs * TIMER_SLACK * application.busy) + 1);
   return slackUs + drawRunQueueLength(application) * WAKEUP_SLICE_US;
 }
 
@@ -257,8 +257,8 @@ function hasExplicitLoad({ spec }: Application): boolean {
 }
 
 /** Draws the number of processes ahead of the application in the run queue (geometric distribution). */
-function drawRunQueueLength({ busy, queueLuck }: Application): number {
-  const uniform = drawUint32(queueLuck) / 0x100000000;
+function drawRunQueueLength({ busy, schedulerRng }: Application): number {
+  const uniform = drawUint32(schedulerRng) / 0x100000000;
   let others = 0;
   for (let share = busy; uniform < share; share *= busy) others++;
   return others;
@@ -297,7 +297,7 @@ export interface Line {
   connection: ConnectionId;
   readonly endpoint: Endpoint;
   /** The number of outstanding replies to the handshake commands. */
-  greetings: number;
+  handshakeReplies: number;
 }
 
 export function isSame(one: Endpoint, other: Endpoint): boolean {
@@ -308,7 +308,7 @@ export function isSame(one: Endpoint, other: Endpoint): boolean {
 export function openLine(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Line | null {
   const address = host.resolve(endpoint.host);
   if (address === null) return null;
-  return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, greetings: 0 };
+  return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, handshakeReplies: 0 };
 }
 
 export function closeLine(host: Host, link: Line | null): void {
@@ -323,6 +323,6 @@ export function greet(
   link: Line,
   { user, password }: { readonly user: string | null; readonly password: string | null },
 ): void {
-  link.greetings = 1 + authenticate(host, link.connection, password, user);
+  link.handshakeReplies = 1 + authenticate(host, link.connection, password, user);
   host.send(link.connection, { kind: 'CLIENT SETNAME', clientName: '' });
 }

@@ -102,11 +102,11 @@ function dispatchMessage(
 ): void {
   const library = libraryOf(application);
   if (application.subscription !== connection || message.kind !== 'message') {
-    application.heard = message;
-    application.heardOver = connection;
+    application.lastMessage = message;
+    application.lastMessageConnection = connection;
     library.receive(application, host, connection, message);
   } else receive(application.task, application.received!, host, message);
-  if (application.subscription === connection) library.listened?.(application, host);
+  if (application.subscription === connection) library.subscriptionMessage?.(application, host);
 }
 
 export const libraryBehaviour: Behaviour<ApplicationSpec, Application, null> = {

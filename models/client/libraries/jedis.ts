@@ -47,9 +47,9 @@ const TIMER = { blocked: 0, listeners: 1 } as const;
 /** A thread that monitors one Sentinel. */
 interface Listener {
   readonly address: SentinelAddress;
-  line: Line | null;
+  link: Line | null;
   /** True once the Sentinel has answered the query for the master. */
-  isTold: boolean;
+  hasMasterReply: boolean;
   /** When the connection or query times out or, while disconnected, when the thread reconnects. */
   dueUs: number;
 }
@@ -58,7 +58,7 @@ interface JedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly listeners: readonly Listener[];
   master: Endpoint | null;
-  line: Line | null;
+  link: Line | null;
 
   /** True if the server has closed the idle connection, which the next call discovers. */
   isStale: boolean;
@@ -69,9 +69,9 @@ type Client = Application<JedisState>;
 function createState({ options, sentinels }: ApplicationSpec): JedisState {
   return {
     options: optionsInForce(OPTIONS, options),
-    listeners: sentinels.map((address) => ({ address, line: null, isTold: false, dueUs: NEVER })),
+    listeners: sentinels.map((address) => ({ address, link: null, hasMasterReply: false, dueUs: NEVER })),
     master: null,
-    line: null,
+    link: null,
     isStale: false,
   };
 }
@@ -79,43 +79,43 @@ function createState({ options, sentinels }: ApplicationSpec): JedisState {
 // --- Sentinels --------------------------------------------------------------------------------------------------
 
 function listen(client: Client, host: Host, listener: Listener): void {
-  listener.isTold = false;
-  listener.line = openLine(host, listener.address);
-  const { connectionTimeoutMillis } = client.own.options.sentinelClientConfig;
+  listener.hasMasterReply = false;
+  listener.link = openLine(host, listener.address);
+  const { connectionTimeoutMillis } = client.state.options.sentinelClientConfig;
   listener.dueUs = host.nowUs + (connectionTimeoutMillis || NEVER);
-  if (listener.line === null) stopListening(client, host, listener);
+  if (listener.link === null) stopListening(client, host, listener);
 }
 
 /** Disconnects a listener, which reconnects after `subscribeRetryWaitTimeMillis`. */
 function stopListening(client: Client, host: Host, listener: Listener): void {
-  closeLine(host, listener.line);
-  listener.line = null;
-  listener.dueUs = host.nowUs + client.own.options.subscribeRetryWaitTimeMillis;
+  closeLine(host, listener.link);
+  listener.link = null;
+  listener.dueUs = host.nowUs + client.state.options.subscribeRetryWaitTimeMillis;
 }
 
 /** Sets the timer that all listener threads share to their earliest deadline. */
-function scheduleListeners({ own, timers }: Client): void {
-  timers[TIMER.listeners] = Math.min(...own.listeners.map(({ dueUs }) => dueUs));
+function scheduleListeners({ state, timers }: Client): void {
+  timers[TIMER.listeners] = Math.min(...state.listeners.map(({ dueUs }) => dueUs));
 }
 
 function wakeListeners(client: Client, host: Host): void {
-  for (const listener of client.own.listeners) {
+  for (const listener of client.state.listeners) {
     if (listener.dueUs > host.nowUs) continue;
-    if (listener.line === null) listen(client, host, listener);
+    if (listener.link === null) listen(client, host, listener);
     else stopListening(client, host, listener);
   }
   scheduleListeners(client);
 }
 
 function onSentinelMessage(client: Client, host: Host, listener: Listener, message: Message): void {
-  const link = listener.line!;
+  const link = listener.link!;
   const { masterName } = client.spec;
-  if (link.greetings > 0) {
-    if (--link.greetings > 0) return;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies > 0) return;
     host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', masterName] });
-  } else if (!listener.isTold) {
+  } else if (!listener.hasMasterReply) {
     const [address, port] = textsOf(message as Reply);
-    listener.isTold = true;
+    listener.hasMasterReply = true;
     listener.dueUs = NEVER;
     host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
     if (typeof address === 'string') changeMaster(client, host, { host: address, port: Number(port) });
@@ -127,10 +127,10 @@ function onSentinelMessage(client: Client, host: Host, listener: Listener, messa
 
 /** Switches to a new master. An idle connection is closed; one in use stays open until its reply arrives. */
 function changeMaster(client: Client, host: Host, master: Endpoint): void {
-  const { own } = client;
-  if (own.master !== null && isSame(own.master, master)) return;
-  const isFirst = own.master === null;
-  own.master = master;
+  const { state } = client;
+  if (state.master !== null && isSame(state.master, master)) return;
+  const isFirst = state.master === null;
+  state.master = master;
   if (isFirst && client.isWriting) write(client, host);
   else if (!client.isWriting) dropConnection(client, host);
 }
@@ -138,29 +138,29 @@ function changeMaster(client: Client, host: Host, master: Endpoint): void {
 // --- Writes -----------------------------------------------------------------------------------------------------
 
 function write(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.master === null) return;
-  if (own.isStale) {
+  const { state } = client;
+  if (state.master === null) return;
+  if (state.isStale) {
     fail(client, host, 'CLOSED');
     return;
   }
-  if (own.line !== null) {
+  if (state.link !== null) {
     send(client, host);
     return;
   }
-  own.line = openLine(host, own.master);
-  if (own.line === null) fail(client, host, 'UNREACHABLE');
-  else setTimer(client, host, TIMER.blocked, own.options.clientConfig.connectionTimeoutMillis || null);
+  state.link = openLine(host, state.master);
+  if (state.link === null) fail(client, host, 'UNREACHABLE');
+  else setTimer(client, host, TIMER.blocked, state.options.clientConfig.connectionTimeoutMillis || null);
 }
 
 function send(client: Client, host: Host): void {
-  sendWrite(client, host, client.own.line!.connection, client.sequence);
+  sendWrite(client, host, client.state.link!.connection, client.sequence);
   awaitReply(client, host);
 }
 
 function awaitReply(client: Client, host: Host): void {
-  const { socketTimeoutMillis, blockingSocketTimeoutMillis } = client.own.options.clientConfig;
-  const isBlocking = client.task.command === 'BLPOP' && client.own.line!.greetings === 0;
+  const { socketTimeoutMillis, blockingSocketTimeoutMillis } = client.state.options.clientConfig;
+  const isBlocking = client.task.command === 'BLPOP' && client.state.link!.handshakeReplies === 0;
   setTimer(
     client,
     host,
@@ -170,16 +170,16 @@ function awaitReply(client: Client, host: Host): void {
 }
 
 function onReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const link = own.line!;
-  if (link.greetings > 0) {
-    if (--link.greetings === 0) send(client, host);
+  const { state } = client;
+  const link = state.link!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies === 0) send(client, host);
     return;
   }
   stopTimer(client, TIMER.blocked);
   if (reply.kind === 'error') reject(client, host, errorKind(reply.text));
   else acknowledge(client, host);
-  if (!isSame(link.endpoint, own.master!)) dropConnection(client, host);
+  if (!isSame(link.endpoint, state.master!)) dropConnection(client, host);
 }
 
 function fail(client: Client, host: Host, reason: OwnRefusal): void {
@@ -188,16 +188,16 @@ function fail(client: Client, host: Host, reason: OwnRefusal): void {
   reject(client, host, reason);
 }
 
-function dropConnection({ own }: Client, host: Host): void {
-  closeLine(host, own.line);
-  own.line = null;
-  own.isStale = false;
+function dropConnection({ state }: Client, host: Host): void {
+  closeLine(host, state.link);
+  state.link = null;
+  state.isStale = false;
 }
 
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
 function findListener({ listeners }: JedisState, connection: ConnectionId): Listener | undefined {
-  return listeners.find(({ line }) => line?.connection === connection);
+  return listeners.find(({ link }) => link?.connection === connection);
 }
 
 export const jedis: Library<JedisState> = {
@@ -205,47 +205,47 @@ export const jedis: Library<JedisState> = {
   create: createState,
 
   start(client, host) {
-    for (const listener of client.own.listeners) listen(client, host, listener);
+    for (const listener of client.state.listeners) listen(client, host, listener);
     scheduleListeners(client);
   },
 
   write,
 
   connected(client, host, connection) {
-    const { own, spec } = client;
-    if (own.line?.connection === connection) {
-      client.connectedTo = `${own.line.endpoint.host}:${own.line.endpoint.port}`;
-      greet(host, own.line, spec);
+    const { state, spec } = client;
+    if (state.link?.connection === connection) {
+      client.connectedTo = `${state.link.endpoint.host}:${state.link.endpoint.port}`;
+      greet(host, state.link, spec);
       awaitReply(client, host);
       return;
     }
-    const listener = findListener(own, connection);
+    const listener = findListener(state, connection);
     if (listener === undefined) return;
-    greet(host, listener.line!, listener.address);
-    listener.dueUs = host.nowUs + (own.options.sentinelClientConfig.socketTimeoutMillis || NEVER);
+    greet(host, listener.link!, listener.address);
+    listener.dueUs = host.nowUs + (state.options.sentinelClientConfig.socketTimeoutMillis || NEVER);
     scheduleListeners(client);
   },
 
   lost(client, host, connection, reason) {
-    const { own } = client;
-    if (own.line?.connection === connection) {
+    const { state } = client;
+    if (state.link?.connection === connection) {
       if (client.isWriting) fail(client, host, reason);
-      else own.isStale = true;
+      else state.isStale = true;
       return;
     }
-    const listener = findListener(own, connection);
+    const listener = findListener(state, connection);
     if (listener === undefined) return;
     stopListening(client, host, listener);
     scheduleListeners(client);
   },
 
   receive(client, host, connection, message) {
-    const { own } = client;
-    if (own.line?.connection === connection) {
+    const { state } = client;
+    if (state.link?.connection === connection) {
       onReply(client, host, message as Reply);
       return;
     }
-    const listener = findListener(own, connection);
+    const listener = findListener(state, connection);
     if (listener === undefined) return;
     onSentinelMessage(client, host, listener, message);
     scheduleListeners(client);

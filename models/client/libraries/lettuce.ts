@@ -51,7 +51,7 @@ const TIMER = {
   /** The next connection attempt. */
   reconnect: 0,
   /** The connect or reply timeout of the queried Sentinel. */
-  asking: 1,
+  sentinelQuery: 1,
   /** The connect or handshake timeout of the master. */
   connecting: 2,
   command: 3,
@@ -66,15 +66,15 @@ interface LettuceState {
   /** The origin of the ticks of Lettuce's timer. */
   startedUs: number;
   /** The index of the queried Sentinel, and whether it has accepted the connection. */
-  asked: number;
+  sentinelIndex: number;
   isReached: boolean;
   sentinel: Line | null;
   /** Connections subscribed to Sentinel events (`MasterReplica` only). */
   listeners: Line[];
   /** The newly reported master, while the old one is still being checked. */
-  heir: Endpoint | null;
-  check: Line | null;
-  masterAt: Endpoint | null;
+  newMaster: Endpoint | null;
+  oldMasterCheck: Line | null;
+  masterAddress: Endpoint | null;
   master: Line | null;
   isReady: boolean;
   attempts: number;
@@ -89,13 +89,13 @@ function createState({ options, sentinels }: ApplicationSpec): LettuceState {
     options: optionsInForce(OPTIONS, options),
     sentinels,
     startedUs: 0,
-    asked: 0,
+    sentinelIndex: 0,
     isReached: false,
     sentinel: null,
     listeners: [],
-    heir: null,
-    check: null,
-    masterAt: null,
+    newMaster: null,
+    oldMasterCheck: null,
+    masterAddress: null,
     master: null,
     isReady: false,
     attempts: 0,
@@ -108,66 +108,66 @@ const connectTimeout = ({ options }: LettuceState) => options.clientOptions.sock
 // --- Master lookup ----------------------------------------------------------------------------------------------
 
 function askSentinel(client: Client, host: Host, index: number): void {
-  const { own } = client;
-  const sentinel = own.sentinels[index];
-  own.asked = index;
-  own.isReached = false;
+  const { state } = client;
+  const sentinel = state.sentinels[index];
+  state.sentinelIndex = index;
+  state.isReached = false;
   if (sentinel === undefined) {
     onLookupFailed(client, host);
     return;
   }
-  own.sentinel = openLine(host, sentinel);
-  if (own.sentinel === null) askSentinel(client, host, index + 1);
-  else setTimer(client, host, TIMER.asking, connectTimeout(own));
+  state.sentinel = openLine(host, sentinel);
+  if (state.sentinel === null) askSentinel(client, host, index + 1);
+  else setTimer(client, host, TIMER.sentinelQuery, connectTimeout(state));
 }
 
 function closeSentinel(client: Client, host: Host): void {
-  stopTimer(client, TIMER.asking);
-  closeLine(host, client.own.sentinel);
-  client.own.sentinel = null;
+  stopTimer(client, TIMER.sentinelQuery);
+  closeLine(host, client.state.sentinel);
+  client.state.sentinel = null;
 }
 
 /** Handles a failed Sentinel query. The next Sentinel is asked only if this one could not be reached. */
 function onSentinelFailed(client: Client, host: Host): void {
   closeSentinel(client, host);
-  if (client.own.isReached) onLookupFailed(client, host);
-  else askSentinel(client, host, client.own.asked + 1);
+  if (client.state.isReached) onLookupFailed(client, host);
+  else askSentinel(client, host, client.state.sentinelIndex + 1);
 }
 
 /** Falls back to the last known master when no Sentinel has reported one. */
 function onLookupFailed(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.master !== null) return;
-  if (own.masterAt === null) reconnectLater(client, host);
-  else connect(client, host, own.masterAt);
+  const { state } = client;
+  if (state.master !== null) return;
+  if (state.masterAddress === null) reconnectLater(client, host);
+  else connect(client, host, state.masterAddress);
 }
 
 function onSentinelReply(client: Client, host: Host, reply: Reply): void {
-  const { own, spec } = client;
-  const link = own.sentinel!;
-  if (link.greetings > 0) {
-    if (--link.greetings > 0) return;
+  const { state, spec } = client;
+  const link = state.sentinel!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies > 0) return;
     host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
     return;
   }
-  if (own.heir !== null) {
+  if (state.newMaster !== null) {
     onReplicas(client, host, reply);
     return;
   }
   const [address, port] = textsOf(reply);
   const reported = port === undefined ? null : { host: address!, port: Number(port) };
-  if (reported !== null && isNewMaster(own, reported)) {
-    own.heir = reported;
+  if (reported !== null && isNewMaster(state, reported)) {
+    state.newMaster = reported;
     host.send(link.connection, { kind: 'SENTINEL', words: ['REPLICAS', spec.masterName] });
     return;
   }
   closeSentinel(client, host);
   if (reported === null) onLookupFailed(client, host);
-  else if (own.master === null) connect(client, host, reported);
+  else if (state.master === null) connect(client, host, reported);
 }
 
-const isNewMaster = ({ options, masterAt }: LettuceState, reported: Endpoint) =>
-  options.connect === 'MasterReplica' && masterAt !== null && !isSame(masterAt, reported);
+const isNewMaster = ({ options, masterAddress }: LettuceState, reported: Endpoint) =>
+  options.connect === 'MasterReplica' && masterAddress !== null && !isSame(masterAddress, reported);
 
 // --- Switching to a new master (MasterReplica) ------------------------------------------------------------------
 
@@ -176,23 +176,23 @@ const isNewMaster = ({ options, masterAt }: LettuceState, reported: Endpoint) =>
  * master does neither, which delays the switch until a timeout.
  */
 function onReplicas(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
+  const { state } = client;
   closeSentinel(client, host);
-  closeLine(host, own.check);
+  closeLine(host, state.oldMasterCheck);
   const replicas = endpointsOf(reply, ['s_down', 'o_down', 'disconnected']);
-  const isChecked = replicas.some((each) => isSame(each, own.masterAt!));
-  own.check = isChecked ? openLine(host, own.masterAt!) : null;
-  if (own.check === null) changeMaster(client, host);
-  else setTimer(client, host, TIMER.checking, connectTimeout(own));
+  const isChecked = replicas.some((each) => isSame(each, state.masterAddress!));
+  state.oldMasterCheck = isChecked ? openLine(host, state.masterAddress!) : null;
+  if (state.oldMasterCheck === null) changeMaster(client, host);
+  else setTimer(client, host, TIMER.checking, connectTimeout(state));
 }
 
 /** Switches to the new master. A command that is waiting for the old master fails. */
 function changeMaster(client: Client, host: Host): void {
-  const { own } = client;
-  const newMaster = own.heir!;
-  closeLine(host, own.check);
-  own.check = null;
-  own.heir = null;
+  const { state } = client;
+  const newMaster = state.newMaster!;
+  closeLine(host, state.oldMasterCheck);
+  state.oldMasterCheck = null;
+  state.newMaster = null;
   stopTimer(client, TIMER.checking);
   stopTimer(client, TIMER.reconnect);
   dropMaster(client, host);
@@ -213,15 +213,15 @@ const REPLICA_EVENTS = [
   '+role-change',
 ];
 
-function listen({ own }: Client, host: Host): void {
-  const links = own.sentinels.map((sentinel) => openLine(host, sentinel));
-  own.listeners = links.filter((link) => link !== null);
+function listen({ state }: Client, host: Host): void {
+  const links = state.sentinels.map((sentinel) => openLine(host, sentinel));
+  state.listeners = links.filter((link) => link !== null);
 }
 
 /** Schedules a topology refresh on a relevant event. Further events before the refresh do not postpone it. */
 function onSentinelEvent(client: Client, host: Host, link: Line, message: Message): void {
   if (message.kind !== 'message') {
-    if (link.greetings > 0 && --link.greetings === 0)
+    if (link.handshakeReplies > 0 && --link.handshakeReplies === 0)
       host.send(link.connection, { kind: 'PSUBSCRIBE', patterns: ['*'] });
     return;
   }
@@ -234,32 +234,32 @@ function onSentinelEvent(client: Client, host: Host, link: Line, message: Messag
 
 function refresh(client: Client, host: Host): void {
   closeSentinel(client, host);
-  client.own.heir = null;
+  client.state.newMaster = null;
   askSentinel(client, host, 0);
 }
 
 // --- The connection to the master -------------------------------------------------------------------------------
 
 function connect(client: Client, host: Host, endpoint: Endpoint): void {
-  const { own } = client;
-  own.masterAt = endpoint;
-  own.master = openLine(host, endpoint);
-  if (own.master === null) onMasterLost(client, host);
-  else setTimer(client, host, TIMER.connecting, connectTimeout(own));
+  const { state } = client;
+  state.masterAddress = endpoint;
+  state.master = openLine(host, endpoint);
+  if (state.master === null) onMasterLost(client, host);
+  else setTimer(client, host, TIMER.connecting, connectTimeout(state));
 }
 
 function dropMaster(client: Client, host: Host): void {
-  const { own } = client;
+  const { state } = client;
   stopTimer(client, TIMER.connecting);
-  closeLine(host, own.master);
-  own.master = null;
-  own.isReady = false;
-  own.sent = [];
+  closeLine(host, state.master);
+  state.master = null;
+  state.isReady = false;
+  state.sent = [];
 }
 
 function onMasterLost(client: Client, host: Host): void {
   dropMaster(client, host);
-  if (client.own.options.clientOptions.autoReconnect) reconnectLater(client, host);
+  if (client.state.options.clientOptions.autoReconnect) reconnectLater(client, host);
   if (client.isWriting) bufferOrReject(client, host);
 }
 
@@ -268,12 +268,12 @@ const MAX_RECONNECT_DELAY_US = 30_000_000;
 /** The tick interval of Lettuce's timer; a reconnect starts only on a tick. */
 const TICK_US = 100_000;
 
-function reconnectLater({ own, timers }: Client, host: Host): void {
-  const { reconnectDelay } = own.options.clientResources;
-  const delayUs = reconnectDelay ?? Math.min(1000 * 2 ** own.attempts, MAX_RECONNECT_DELAY_US);
-  own.attempts++;
-  const ticks = Math.floor((host.nowUs + delayUs - own.startedUs) / TICK_US) + 1;
-  timers[TIMER.reconnect] = own.startedUs + ticks * TICK_US;
+function reconnectLater({ state, timers }: Client, host: Host): void {
+  const { reconnectDelay } = state.options.clientResources;
+  const delayUs = reconnectDelay ?? Math.min(1000 * 2 ** state.attempts, MAX_RECONNECT_DELAY_US);
+  state.attempts++;
+  const ticks = Math.floor((host.nowUs + delayUs - state.startedUs) / TICK_US) + 1;
+  timers[TIMER.reconnect] = state.startedUs + ticks * TICK_US;
 }
 
 /**
@@ -281,24 +281,24 @@ function reconnectLater({ own, timers }: Client, host: Host): void {
  */
 function reconnect(client: Client, host: Host): void {
   compute(client, host, LETTUCE_RECONNECT_CPU_US);
-  const { masterAt, options } = client.own;
-  if (options.connect === 'MasterReplica' && masterAt !== null) connect(client, host, masterAt);
+  const { masterAddress, options } = client.state;
+  if (options.connect === 'MasterReplica' && masterAddress !== null) connect(client, host, masterAddress);
   else askSentinel(client, host, 0);
 }
 
 function onMasterReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const link = own.master!;
-  if (link.greetings === 0) {
-    const sequence = own.sent.shift()!;
+  const { state } = client;
+  const link = state.master!;
+  if (link.handshakeReplies === 0) {
+    const sequence = state.sent.shift()!;
     if (sequence === client.sequence) stopTimer(client, TIMER.command);
     settle(client, host, sequence, reply);
     return;
   }
-  if (--link.greetings > 0) return;
+  if (--link.handshakeReplies > 0) return;
   stopTimer(client, TIMER.connecting);
-  own.isReady = true;
-  own.attempts = 0;
+  state.isReady = true;
+  state.attempts = 0;
   client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
   if (client.isWriting) send(client, host);
 }
@@ -306,8 +306,8 @@ function onMasterReply(client: Client, host: Host, reply: Reply): void {
 // --- Writes -----------------------------------------------------------------------------------------------------
 
 function send(client: Client, host: Host): void {
-  sendWrite(client, host, client.own.master!.connection, client.sequence);
-  client.own.sent.push(client.sequence);
+  sendWrite(client, host, client.state.master!.connection, client.sequence);
+  client.state.sent.push(client.sequence);
 }
 
 /**
@@ -315,7 +315,7 @@ function send(client: Client, host: Host): void {
  * `autoReconnect` require that.
  */
 function bufferOrReject(client: Client, host: Host): void {
-  const { autoReconnect, disconnectedBehavior } = client.own.options.clientOptions;
+  const { autoReconnect, disconnectedBehavior } = client.state.options.clientOptions;
   const isBuffered =
     disconnectedBehavior === 'DEFAULT' ? autoReconnect : disconnectedBehavior === 'ACCEPT_COMMANDS';
   if (!isBuffered) fail(client, host);
@@ -333,52 +333,52 @@ export const lettuce: Library<LettuceState> = {
   create: createState,
 
   start(client, host) {
-    client.own.startedUs = host.nowUs + drawBelow(client.luck, TICK_US);
-    if (client.own.options.connect === 'MasterReplica') listen(client, host);
+    client.state.startedUs = host.nowUs + drawBelow(client.rng, TICK_US);
+    if (client.state.options.connect === 'MasterReplica') listen(client, host);
     askSentinel(client, host, 0);
   },
 
   write(client, host) {
-    const { isReady, options } = client.own;
+    const { isReady, options } = client.state;
     setTimer(client, host, TIMER.command, options.timeout);
     if (isReady) send(client, host);
     else bufferOrReject(client, host);
   },
 
   connected(client, host, connection) {
-    const { own, spec } = client;
-    if (own.master?.connection === connection) {
-      greet(host, own.master, spec);
-      setTimer(client, host, TIMER.connecting, own.options.timeout);
-    } else if (own.check?.connection === connection) {
-      greet(host, own.check, spec);
-      setTimer(client, host, TIMER.checking, own.options.timeout);
-    } else if (own.sentinel?.connection === connection) {
-      own.isReached = true;
-      greet(host, own.sentinel, own.sentinels[own.asked]!);
-      setTimer(client, host, TIMER.asking, own.options.timeout);
+    const { state, spec } = client;
+    if (state.master?.connection === connection) {
+      greet(host, state.master, spec);
+      setTimer(client, host, TIMER.connecting, state.options.timeout);
+    } else if (state.oldMasterCheck?.connection === connection) {
+      greet(host, state.oldMasterCheck, spec);
+      setTimer(client, host, TIMER.checking, state.options.timeout);
+    } else if (state.sentinel?.connection === connection) {
+      state.isReached = true;
+      greet(host, state.sentinel, state.sentinels[state.sentinelIndex]!);
+      setTimer(client, host, TIMER.sentinelQuery, state.options.timeout);
     } else {
-      const link = findListener(own, connection);
-      const address = own.sentinels.find((each) => link !== undefined && isSame(each, link.endpoint));
+      const link = findListener(state, connection);
+      const address = state.sentinels.find((each) => link !== undefined && isSame(each, link.endpoint));
       if (link !== undefined) greet(host, link, address!);
     }
   },
 
   lost(client, host, connection) {
-    const { own } = client;
-    if (own.master?.connection === connection) onMasterLost(client, host);
-    else if (own.sentinel?.connection === connection) onSentinelFailed(client, host);
-    else if (own.check?.connection === connection) changeMaster(client, host);
-    else own.listeners = own.listeners.filter((link) => link.connection !== connection);
+    const { state } = client;
+    if (state.master?.connection === connection) onMasterLost(client, host);
+    else if (state.sentinel?.connection === connection) onSentinelFailed(client, host);
+    else if (state.oldMasterCheck?.connection === connection) changeMaster(client, host);
+    else state.listeners = state.listeners.filter((link) => link.connection !== connection);
   },
 
   receive(client, host, connection, message) {
-    const { own } = client;
-    if (own.master?.connection === connection) onMasterReply(client, host, message as Reply);
-    else if (own.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
-    else if (own.check?.connection === connection) changeMaster(client, host);
+    const { state } = client;
+    if (state.master?.connection === connection) onMasterReply(client, host, message as Reply);
+    else if (state.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
+    else if (state.oldMasterCheck?.connection === connection) changeMaster(client, host);
     else {
-      const link = findListener(own, connection);
+      const link = findListener(state, connection);
       if (link !== undefined) onSentinelEvent(client, host, link, message);
     }
   },

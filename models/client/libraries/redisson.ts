@@ -62,7 +62,7 @@ const TIMER = {
   /** The next scan for the master. */
   scan: 0,
   /** The connect or reply timeout of the queried Sentinel. */
-  asking: 1,
+  sentinelQuery: 1,
   connecting: 2,
   /** The current command's wait for a connection, a reply or a retry. */
   command: 3,
@@ -80,9 +80,9 @@ interface RedissonState {
   readonly sentinels: readonly SentinelAddress[];
   /** The Sentinels still to ask in this scan, in random order. */
   toAsk: SentinelAddress[];
-  asked: SentinelAddress | null;
+  queriedSentinel: SentinelAddress | null;
   sentinel: Line | null;
-  masterAt: Endpoint | null;
+  masterAddress: Endpoint | null;
   master: Line | null;
   isReady: boolean;
   step: 'connection' | 'reply' | 'pause';
@@ -109,9 +109,9 @@ function createState(spec: ApplicationSpec): RedissonState {
     ...retriesOf(spec),
     sentinels,
     toAsk: [],
-    asked: null,
+    queriedSentinel: null,
     sentinel: null,
-    masterAt: null,
+    masterAddress: null,
     master: null,
     isReady: false,
     step: 'connection',
@@ -123,32 +123,32 @@ function createState(spec: ApplicationSpec): RedissonState {
 // --- Master lookup ----------------------------------------------------------------------------------------------
 
 function scan(client: Client, host: Host): void {
-  const { own, luck } = client;
-  const remaining = [...own.sentinels];
-  own.toAsk = own.sentinels.map(() => remaining.splice(drawBelow(luck, remaining.length), 1)[0]!);
+  const { state, rng } = client;
+  const remaining = [...state.sentinels];
+  state.toAsk = state.sentinels.map(() => remaining.splice(drawBelow(rng, remaining.length), 1)[0]!);
   askNextSentinel(client, host);
 }
 
 function askNextSentinel(client: Client, host: Host): void {
-  const { own } = client;
-  own.asked = own.toAsk.shift() ?? null;
-  if (own.asked === null) {
+  const { state } = client;
+  state.queriedSentinel = state.toAsk.shift() ?? null;
+  if (state.queriedSentinel === null) {
     scheduleScan(client, host);
     return;
   }
-  own.sentinel = openLine(host, own.asked);
-  if (own.sentinel === null) askNextSentinel(client, host);
-  else setTimer(client, host, TIMER.asking, own.options.connectTimeout);
+  state.sentinel = openLine(host, state.queriedSentinel);
+  if (state.sentinel === null) askNextSentinel(client, host);
+  else setTimer(client, host, TIMER.sentinelQuery, state.options.connectTimeout);
 }
 
 function closeSentinel(client: Client, host: Host): void {
-  stopTimer(client, TIMER.asking);
-  closeLine(host, client.own.sentinel);
-  client.own.sentinel = null;
+  stopTimer(client, TIMER.sentinelQuery);
+  closeLine(host, client.state.sentinel);
+  client.state.sentinel = null;
 }
 
 function scheduleScan(client: Client, host: Host): void {
-  setTimer(client, host, TIMER.scan, client.own.options.scanInterval);
+  setTimer(client, host, TIMER.scan, client.state.options.scanInterval);
 }
 
 function onSentinelFailed(client: Client, host: Host): void {
@@ -157,10 +157,10 @@ function onSentinelFailed(client: Client, host: Host): void {
 }
 
 function onSentinelReply(client: Client, host: Host, reply: Reply): void {
-  const { own, spec } = client;
-  const link = own.sentinel!;
-  if (link.greetings > 0) {
-    if (--link.greetings > 0) return;
+  const { state, spec } = client;
+  const link = state.sentinel!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies > 0) return;
     host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] });
     return;
   }
@@ -174,22 +174,22 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
  * Switches to the reported master. A command that is waiting for a reply from the old master keeps waiting.
  */
 function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
-  const { own } = client;
-  if (own.masterAt !== null) {
-    if (isSame(own.masterAt, endpoint)) return;
+  const { state } = client;
+  if (state.masterAddress !== null) {
+    if (isSame(state.masterAddress, endpoint)) return;
     dropMaster(client, host);
   }
-  own.masterAt = endpoint;
+  state.masterAddress = endpoint;
   connect(client, host);
 }
 
 // --- The connection to the master -------------------------------------------------------------------------------
 
 function connect(client: Client, host: Host): void {
-  const { own } = client;
-  own.master = openLine(host, own.masterAt!);
-  if (own.master === null) onConnectFailed(client, host, 'UNREACHABLE');
-  else setTimer(client, host, TIMER.connecting, own.options.connectTimeout);
+  const { state } = client;
+  state.master = openLine(host, state.masterAddress!);
+  if (state.master === null) onConnectFailed(client, host, 'UNREACHABLE');
+  else setTimer(client, host, TIMER.connecting, state.options.connectTimeout);
 }
 
 /**
@@ -197,18 +197,18 @@ function connect(client: Client, host: Host): void {
  * attempt instead.
  */
 function dropMaster(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.step === 'connection') own.step = 'pause';
+  const { state } = client;
+  if (state.step === 'connection') state.step = 'pause';
   stopTimer(client, TIMER.connecting);
-  closeLine(host, own.master);
-  own.master = null;
-  own.isReady = false;
-  own.sent = [];
+  closeLine(host, state.master);
+  state.master = null;
+  state.isReady = false;
+  state.sent = [];
 }
 
 function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
-  const { own } = client;
-  const isLast = own.step === 'connection' && own.attempt >= own.retryAttempts;
+  const { state } = client;
+  const isLast = state.step === 'connection' && state.attempt >= state.retryAttempts;
   dropMaster(client, host);
   if (client.isWriting && isLast) fail(client, host, reason);
 }
@@ -216,28 +216,28 @@ function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
 // --- Writes -----------------------------------------------------------------------------------------------------
 
 function execute(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.isReady) {
+  const { state } = client;
+  if (state.isReady) {
     send(client, host);
     return;
   }
-  own.step = 'connection';
+  state.step = 'connection';
   setTimer(client, host, TIMER.command, retryDelayUs(client));
-  if (own.master === null && own.masterAt !== null) connect(client, host);
+  if (state.master === null && state.masterAddress !== null) connect(client, host);
 }
 
-function retryDelayUs({ own, luck }: Client): number {
-  if (own.baseDelayUs === null) return own.maxDelayUs;
-  const half = Math.floor(Math.min(own.baseDelayUs * 2 ** own.attempt, own.maxDelayUs) / 2);
-  return half + drawBelow(luck, half + 1);
+function retryDelayUs({ state, rng }: Client): number {
+  if (state.baseDelayUs === null) return state.maxDelayUs;
+  const half = Math.floor(Math.min(state.baseDelayUs * 2 ** state.attempt, state.maxDelayUs) / 2);
+  return half + drawBelow(rng, half + 1);
 }
 
 function send(client: Client, host: Host): void {
-  const { own } = client;
-  sendWrite(client, host, own.master!.connection, client.sequence);
-  own.sent.push(client.sequence);
-  own.step = 'reply';
-  setTimer(client, host, TIMER.command, own.options.timeout);
+  const { state } = client;
+  sendWrite(client, host, state.master!.connection, client.sequence);
+  state.sent.push(client.sequence);
+  state.step = 'reply';
+  setTimer(client, host, TIMER.command, state.options.timeout);
 }
 
 /**
@@ -245,19 +245,19 @@ function send(client: Client, host: Host): void {
  * timeout, it follows a delay.
  */
 function onCommandTimer(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.step !== 'pause' && own.attempt >= own.retryAttempts) {
+  const { state } = client;
+  if (state.step !== 'pause' && state.attempt >= state.retryAttempts) {
     fail(client, host, 'TIMEOUT');
-  } else if (own.step === 'reply') {
+  } else if (state.step === 'reply') {
     pause(client, host);
   } else {
-    own.attempt++;
+    state.attempt++;
     execute(client, host);
   }
 }
 
 function pause(client: Client, host: Host): void {
-  client.own.step = 'pause';
+  client.state.step = 'pause';
   setTimer(client, host, TIMER.command, retryDelayUs(client));
 }
 
@@ -278,31 +278,31 @@ const RETRYABLE_ERRORS = [
 ];
 
 function onCommandReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const sequence = own.sent.shift()!;
-  if (!client.isWriting || sequence !== client.sequence || own.step !== 'reply') return;
+  const { state } = client;
+  const sequence = state.sent.shift()!;
+  if (!client.isWriting || sequence !== client.sequence || state.step !== 'reply') return;
   if (reply.kind !== 'error') {
     stopTimer(client, TIMER.command);
     acknowledge(client, host);
     return;
   }
   const reason = errorKind(reply.text);
-  if (RETRYABLE_ERRORS.includes(reason) && own.attempt < own.retryAttempts) pause(client, host);
+  if (RETRYABLE_ERRORS.includes(reason) && state.attempt < state.retryAttempts) pause(client, host);
   else fail(client, host, reason);
 }
 
 function onMasterReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const link = own.master!;
-  if (link.greetings === 0) {
+  const { state } = client;
+  const link = state.master!;
+  if (link.handshakeReplies === 0) {
     onCommandReply(client, host, reply);
     return;
   }
-  if (--link.greetings > 0) return;
+  if (--link.handshakeReplies > 0) return;
   stopTimer(client, TIMER.connecting);
-  own.isReady = true;
+  state.isReady = true;
   client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
-  if (client.isWriting && own.step === 'connection') send(client, host);
+  if (client.isWriting && state.step === 'connection') send(client, host);
 }
 
 // --- Event handlers ---------------------------------------------------------------------------------------------
@@ -313,31 +313,31 @@ export const redisson: Library<RedissonState> = {
   start: scan,
 
   write(client, host) {
-    client.own.attempt = 0;
+    client.state.attempt = 0;
     execute(client, host);
   },
 
   connected(client, host, connection) {
-    const { own, spec } = client;
-    if (own.master?.connection === connection) {
-      greet(host, own.master, spec);
-    } else if (own.sentinel?.connection === connection) {
-      greet(host, own.sentinel, own.asked!);
-      setTimer(client, host, TIMER.asking, own.options.timeout);
+    const { state, spec } = client;
+    if (state.master?.connection === connection) {
+      greet(host, state.master, spec);
+    } else if (state.sentinel?.connection === connection) {
+      greet(host, state.sentinel, state.queriedSentinel!);
+      setTimer(client, host, TIMER.sentinelQuery, state.options.timeout);
     }
   },
 
   /** A command that was already sent keeps waiting for its reply until it times out. */
   lost(client, host, connection, reason) {
-    const { own } = client;
-    if (own.master?.connection === connection) onConnectFailed(client, host, reason);
-    else if (own.sentinel?.connection === connection) onSentinelFailed(client, host);
+    const { state } = client;
+    if (state.master?.connection === connection) onConnectFailed(client, host, reason);
+    else if (state.sentinel?.connection === connection) onSentinelFailed(client, host);
   },
 
   receive(client, host, connection, message) {
-    const { own } = client;
-    if (own.master?.connection === connection) onMasterReply(client, host, message as Reply);
-    else if (own.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
+    const { state } = client;
+    if (state.master?.connection === connection) onMasterReply(client, host, message as Reply);
+    else if (state.sentinel?.connection === connection) onSentinelReply(client, host, message as Reply);
   },
 
   timers: [

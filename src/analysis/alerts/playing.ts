@@ -33,13 +33,13 @@ export interface Plays {
    * Number of random evaluation phases to try on each run, since alert times depend on when rules are
    * evaluated.
    */
-  readonly looks: number;
+  readonly phaseCount: number;
 }
 
 export interface Watched {
   readonly fired: readonly Fired[];
   /** The alerts that fired under each further evaluation phase. */
-  readonly again: readonly (readonly Fired[])[];
+  readonly firedAtOtherPhases: readonly (readonly Fired[])[];
   readonly late: readonly Late[];
   /** The longest time after time zero without an acknowledged write. Null if no application writes. */
   readonly waitMs: number | null;
@@ -76,7 +76,7 @@ export function seenBy(
   const { endMs, zeroUnixMs, simulation } = monitoring;
   return {
     fired: evaluation.fired,
-    again: Array.from({ length: phaseCount - 1 }, (_, phase) => evaluatePhase(phase + 1).fired),
+    firedAtOtherPhases: Array.from({ length: phaseCount - 1 }, (_, phase) => evaluatePhase(phase + 1).fired),
     late: isHealthy && isFirst ? quietWeek(evaluation, endMs, zeroUnixMs) : [],
     ...downtimeOf(simulation, application),
     endMs,
@@ -105,7 +105,7 @@ export function playing(
 }
 
 export function watching(job: Plays): (task: number) => Watched {
-  const { installation, groups, looks } = job;
+  const { installation, groups, phaseCount } = job;
   const simulateTask = playing(job, metricsOf(groups));
-  return (task) => seenBy(groups, simulateTask(task), installation.evaluateEveryMs, looks);
+  return (task) => seenBy(groups, simulateTask(task), installation.evaluateEveryMs, phaseCount);
 }

@@ -14,7 +14,7 @@ export const slowerThanPromised: PlayedRule = {
   severity: 'warning',
   when: 'The compose file promises, under x-sentinelsim, that writes are possible again within a time, and a crash of the master takes longer.',
   costs: 'Whoever relies on the promise waits in vain.',
-  mend: 'A shorter down-after-milliseconds, or another promise.',
+  fix: 'A shorter down-after-milliseconds, or another promise.',
   source: 'A run of this deployment',
   find: (context) => {
     const node = child(context.compose?.project.extension ?? undefined, 'promise');

@@ -23,9 +23,9 @@ import { isWaitingForReturn } from '../../simulation/run/steps.ts';
 export interface Forecast extends Application {
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
   /** True if the client finds the new master promptly under every fault. */
-  readonly isWell: boolean;
+  readonly recoversPromptly: boolean;
   /** The recommended options and the longest wait with them. Null if no fix is needed or none was found. */
-  readonly mend: { readonly text: string; readonly waitMs: number } | null;
+  readonly fix: { readonly text: string; readonly waitMs: number } | null;
 }
 
 /** A client that writes to the new master within this time after the failover needs no fix. */
@@ -106,8 +106,8 @@ function forecastsFor(
     return {
       ...application,
       outcomes,
-      isWell,
-      mend:
+      recoversPromptly: isWell,
+      fix:
         fix === undefined
           ? null
           : { text: fix.text, waitMs: longestWaitMs(outcomesByName.get(fix.client.name)!) },
@@ -130,8 +130,8 @@ function simulateClients(
   fixCandidates: Clients,
 ): ReadonlyMap<string, Outcomes> {
   const candidates = new Map<string, Candidate>();
-  for (const { client } of fixCandidates) candidates.set(client.name, { client, isOnTrial: true });
-  for (const { client } of applications) candidates.set(client.name, { client, isOnTrial: false });
+  for (const { client } of fixCandidates) candidates.set(client.name, { client, dropsIfSlow: true });
+  for (const { client } of applications) candidates.set(client.name, { client, dropsIfSlow: false });
   if (candidates.size === 0) return new Map();
   const outcomesByFault = outcomesOf(trial, [...candidates.values()], trial.promptMs + TIMEOUT_MS);
   const outcomesFor = (name: string) =>

@@ -37,7 +37,7 @@ export class Observer {
    * Drops events after the end of the run, because recorders keep reading logs for a moment. An unnamed
    * client takes the name of the scenario's client at the same index.
    */
-  observe({ startUp, events, clients, final, durationMs }: ComparedDocument): Observed {
+  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): Observed {
     return {
       events: (this.#hasNoActions ? fromTheStart({ startUp, events }) : events)
         .filter(({ t }) => t <= durationMs)

@@ -35,14 +35,14 @@ export function readRecordings(
 
 /** Reports an error if the recording has an event of a node that the scenario lacks. */
 function checkNodes(
-  { document, piece }: Parsed<ComparedDocument>,
+  { document, record }: Parsed<ComparedDocument>,
   nodes: readonly string[],
   problems: Problems,
 ): void {
   const unknownIndex = document.events.findIndex(({ node }) => !nodes.includes(node));
   if (unknownIndex < 0) return;
   const { node } = document.events[unknownIndex]!;
-  addError(problems, piece.at(['events', unknownIndex, 'node']), 'the scenario has no such node', {
+  addError(problems, record.at(['events', unknownIndex, 'node']), 'the scenario has no such node', {
     found: node,
     expected: `one of ${nodes.join(', ')}`,
     hint: suggestion(node, nodes) || 'name the nodes alike, in the recording or in the scenario',
@@ -51,14 +51,14 @@ function checkNodes(
 
 /** Warns if the durations differ, because final states and last event times depend on when a run ends. */
 function checkDuration(
-  { document, piece }: Parsed<ComparedDocument>,
+  { document, record }: Parsed<ComparedDocument>,
   scenario: Scenario,
   problems: Problems,
 ): void {
   const { durationMs } = document;
   const scenarioMs = scenario.durationUs / 1000;
   if (Math.abs(durationMs - scenarioMs) <= DURATION_TOLERANCE_MS) return;
-  addWarning(problems, piece.at(['durationMs']), 'the recording and the scenario end at different times', {
+  addWarning(problems, record.at(['durationMs']), 'the recording and the scenario end at different times', {
     found: setting(Math.round(durationMs)),
     expected: `about ${setting(scenarioMs)}`,
     hint: `duration: ${Math.round(durationMs)}ms in the scenario`,

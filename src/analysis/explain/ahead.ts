@@ -12,7 +12,7 @@ import type { Ahead } from './explanation.ts';
  * @param isMarkedDown True if a Sentinel has the master marked as down (SDOWN) at the end of the run.
  */
 export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: boolean): Ahead | null {
-  const later = evidence.run?.later().document;
+  const later = evidence.run?.continued().document;
   if (later === undefined) return null;
   const { durationMs } = evidence.document;
   const failovers = later.failovers.filter((failover) => failover.master === master);
@@ -49,7 +49,7 @@ export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: 
  * not in a write outage at the end of the run.
  */
 export function writeAhead(evidence: Evidence, client: string): Ahead | null {
-  const later = evidence.run?.later();
+  const later = evidence.run?.continued();
   const { durationMs } = evidence.document;
   const spans = later?.clients.find(({ name }) => name === client)?.spans ?? [];
   const span = spans.find(({ from, to }) => (from ?? 0) <= durationMs && (to === null || to > durationMs));

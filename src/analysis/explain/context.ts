@@ -9,7 +9,7 @@ import { type Cast, castOf } from './cast.ts';
 export interface StoryContext {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
-  readonly cast: Cast;
+  readonly nodeLabels: Cast;
   /** Event name → all events with that name, in order. */
   readonly byEvent: ReadonlyMap<string, readonly RunEvent[]>;
 }
@@ -21,12 +21,12 @@ export function storyContext(document: RunDocument, deployment: Deployment | und
     if (known === undefined) byEvent.set(event.event, [event]);
     else known.push(event);
   }
-  return { document, deployment, cast: castOf(document, deployment), byEvent };
+  return { document, deployment, nodeLabels: castOf(document, deployment), byEvent };
 }
 
 /** Returns the short label of a node in the timeline. */
 export function short(context: StoryContext, node: string): string {
-  return context.cast.shortNames.get(node) ?? node;
+  return context.nodeLabels.shortNames.get(node) ?? node;
 }
 
 export function eventsOf(context: StoryContext, event: string): readonly RunEvent[] {

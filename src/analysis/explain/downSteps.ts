@@ -33,7 +33,7 @@ export function actionsOn(evidence: Evidence, node: string, from: number, to: nu
  * clock jumps and all later actions. Also includes the Sentinels' TILT changes.
  */
 export function companySteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
-  const { sentinels, redis } = evidence.story.cast;
+  const { sentinels, redis } = evidence.context.nodeLabels;
   const others = [...sentinels, ...redis].filter((node) => node !== host);
   const actionSteps = evidence.document.actions.flatMap((action) => {
     const isClockJump = action.do === 'clock';

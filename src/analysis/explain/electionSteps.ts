@@ -34,7 +34,7 @@ export function tryStep(evidence: Evidence, failover: RunFailover): Step {
 /** Returns one step per candidate with the votes cast in the epoch of the attempt, in order of first vote. */
 export function voteSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const votesByCandidate = new Map<string, RunEvent[]>();
-  for (const event of evidence.story.byEvent.get('+vote-for-leader') ?? []) {
+  for (const event of evidence.context.byEvent.get('+vote-for-leader') ?? []) {
     const { candidate, epoch } = parseVote(event.message);
     if (epoch !== failover.epoch || event.t < failover.tryAt - 5000 || event.t > electionEndOf(failover))
       continue;
@@ -105,7 +105,7 @@ export function electedStep(evidence: Evidence, failover: RunFailover): Step | n
  */
 function countLoggedVotes(evidence: Evidence, { leader, epoch }: RunFailover): number {
   const voters = new Set<string>();
-  for (const event of evidence.story.byEvent.get('+vote-for-leader') ?? []) {
+  for (const event of evidence.context.byEvent.get('+vote-for-leader') ?? []) {
     const vote = parseVote(event.message);
     if (vote.candidate === leader && vote.epoch === epoch) voters.add(event.node);
   }
@@ -156,7 +156,7 @@ export function notBefore({ nextAttemptAt }: MasterView): string {
 
 function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
   const voteCount = countLoggedVotes(evidence, failover);
-  const sentinels = evidence.story.cast.sentinels.length;
+  const sentinels = evidence.context.nodeLabels.sentinels.length;
   const quorum = quorumOf(evidence, failover.master);
   const timeout = failoverTimeoutOf(evidence, failover.master);
   const next =

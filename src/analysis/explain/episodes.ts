@@ -128,9 +128,9 @@ const UNAVAILABLE_STATES = [
 
 function stateOutages(evidence: Evidence, master: string): Outage[] {
   return UNAVAILABLE_STATES.flatMap(([began, ended, description]) =>
-    (evidence.story.byEvent.get(began) ?? []).flatMap(({ t, node }) => {
+    (evidence.context.byEvent.get(began) ?? []).flatMap(({ t, node }) => {
       if (t < 0 || masterNodeAt(evidence, master, t) !== node) return [];
-      const end = evidence.story.byEvent.get(ended)?.find((event) => event.node === node && event.t >= t);
+      const end = evidence.context.byEvent.get(ended)?.find((event) => event.node === node && event.t >= t);
       const until = end?.t ?? null;
       return until !== null && until - t < MERGE_GAP_MS ? [] : [createOutage(node, t, until, description)];
     }),

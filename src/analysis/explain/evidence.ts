@@ -13,7 +13,7 @@ import { type Look, type ObservedRun, observeRun } from './observe.ts';
 import type { MasterView } from './view.ts';
 
 export interface Evidence {
-  readonly story: StoryContext;
+  readonly context: StoryContext;
   readonly document: ExplainableRun;
   /** The observed internal state. Null if only a run result is available. */
   readonly run: ObservedRun | null;
@@ -21,7 +21,7 @@ export interface Evidence {
 
 export function evidenceInDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
   const context = storyContext({ ...document, seed: document.seed ?? 0 }, deployment);
-  return { story: context, document, run: null };
+  return { context, document, run: null };
 }
 
 const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
@@ -29,7 +29,7 @@ const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null }
 export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
   const run = observeRun(prepared, seed);
   const document = { ...run.document, settings: NO_SETTINGS };
-  return { story: storyContext(run.document, prepared.scenario.deployment), document, run };
+  return { context: storyContext(run.document, prepared.scenario.deployment), document, run };
 }
 
 /** Returns a Sentinel's view of a master at one of that Sentinel's own events. */
@@ -40,7 +40,7 @@ export function viewAt(
   event: string,
   t: number,
 ): MasterView | undefined {
-  return run?.looks.findLast(
+  return run?.observations.findLast(
     (observation) =>
       observation.node === node &&
       observation.view.master === master &&
@@ -51,13 +51,13 @@ export function viewAt(
 
 /** Returns the observed Sentinel views of a master between `from` and `to`, in order. */
 export function looksIn({ run }: Evidence, master: string, from: number, to: number): Look[] {
-  return (run?.looks ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
+  return (run?.observations ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
 }
 
 /** Returns the names of the monitored masters, in order of appearance. */
-export function mastersOf({ story, document }: Evidence): string[] {
+export function mastersOf({ context, document }: Evidence): string[] {
   const names = new Set<string>();
-  for (const sentinel of story.deployment?.sentinels ?? []) {
+  for (const sentinel of context.deployment?.sentinels ?? []) {
     for (const { name } of sentinel.config.masters) names.add(name);
   }
   for (const event of document.events) {
@@ -81,7 +81,7 @@ function isAboutInstance({ event, message }: RunEvent): boolean {
  */
 export function masterNodeAt(evidence: Evidence, master: string, t: number): string | null {
   let node = firstMasterNode(evidence, master);
-  for (const event of evidence.story.byEvent.get('+switch-master') ?? []) {
+  for (const event of evidence.context.byEvent.get('+switch-master') ?? []) {
     if (event.t > t) break;
     const change = parseSwitch(event.message);
     if (change.master === master) node = change.to;
@@ -89,8 +89,8 @@ export function masterNodeAt(evidence: Evidence, master: string, t: number): str
   return node;
 }
 
-function firstMasterNode({ story, document, run }: Evidence, master: string): string | null {
-  const observation = run?.looks.find(({ view }) => view.master === master && view.host !== '');
+function firstMasterNode({ context, document, run }: Evidence, master: string): string | null {
+  const observation = run?.observations.find(({ view }) => view.master === master && view.host !== '');
   if (observation !== undefined) return observation.view.host;
   for (const event of document.events) {
     if (event.event === '+switch-master') {
@@ -101,7 +101,7 @@ function firstMasterNode({ story, document, run }: Evidence, master: string): st
       if (instance.master === master) return instance.masterHost;
     }
   }
-  const { masters } = story.cast;
+  const { masters } = context.nodeLabels;
   return masters.size === 1 ? [...masters][0]! : null;
 }
 
@@ -109,9 +109,9 @@ function firstMasterNode({ story, document, run }: Evidence, master: string): st
  * Returns the quorum from the configuration, the recording or a `+odown` event. Null if none of them has it.
  */
 export function quorumOf(evidence: Evidence, master: string): number | null {
-  const known = monitored(evidence.story, master)?.quorum ?? evidence.document.settings.quorum;
+  const known = monitored(evidence.context, master)?.quorum ?? evidence.document.settings.quorum;
   if (known !== null) return known;
-  for (const event of evidence.story.byEvent.get('+odown') ?? []) {
+  for (const event of evidence.context.byEvent.get('+odown') ?? []) {
     if (parseInstance(event.message).master !== master) continue;
     const quorum = parseQuorum(event.message);
     if (quorum !== null) return quorum.needed;
@@ -120,11 +120,11 @@ export function quorumOf(evidence: Evidence, master: string): number | null {
 }
 
 export function downAfterOf(evidence: Evidence, master: string): number | null {
-  return monitored(evidence.story, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
+  return monitored(evidence.context, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
 }
 
 export function failoverTimeoutOf(evidence: Evidence, master: string): number | null {
-  return monitored(evidence.story, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
+  return monitored(evidence.context, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
 }
 
 /** Returns the events with one of these names between `from` and `to`, on any node, in order. */

@@ -54,17 +54,17 @@ export type PermanentBlocker =
   | 'priority-0'
   | 'disobeyed';
 
-function groupOf({ story }: Evidence, master: string): Group | undefined {
-  return story.deployment && groupsOf(story.deployment).find(({ name }) => name === master);
+function groupOf({ context }: Evidence, master: string): Group | undefined {
+  return context.deployment && groupsOf(context.deployment).find(({ name }) => name === master);
 }
 
-function serversOf({ story }: Evidence, { servers }: Group): RedisNode[] {
-  return story.deployment!.redis.filter(({ name }) => servers.includes(name));
+function serversOf({ context }: Evidence, { servers }: Group): RedisNode[] {
+  return context.deployment!.redis.filter(({ name }) => servers.includes(name));
 }
 
 /** Returns the reason why a master has no replica. */
-function noReplicaBlocker({ story }: Evidence): PermanentBlocker {
-  return astrayOf(story.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
+function noReplicaBlocker({ context }: Evidence): PermanentBlocker {
+  return astrayOf(context.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
 }
 
 /**
@@ -84,7 +84,7 @@ export function quorumForGood(
   const faultAt = incident.actions[0]?.t ?? incident.from;
   if (knowsNobody(view) && view.silentSince !== null && view.silentSince < faultAt - ALIVE_MS) {
     if (!view.answersWithErrors) return 'unreachable';
-    return monitored(evidence.story, incident.master)!.authUser === '' ? 'refused' : 'user-refused';
+    return monitored(evidence.context, incident.master)!.authUser === '' ? 'refused' : 'user-refused';
   }
   const accessBlocker = findSentinelAccessBlocker(evidence, group, view.quorum);
   if (accessBlocker !== null) return accessBlocker;
@@ -105,8 +105,8 @@ export function placeForGood(evidence: Evidence, { master, host }: Episode): Per
  * True if all Sentinels of the group monitor an address at which no server listens.
  * @param host The master's host as the run's events give it.
  */
-function monitorsUnusedAddress({ story }: Evidence, { name, sentinels }: Group, host: string): boolean {
-  const deployment = story.deployment!;
+function monitorsUnusedAddress({ context }: Evidence, { name, sentinels }: Group, host: string): boolean {
+  const deployment = context.deployment!;
   if (deployment.redis.some((node) => node.name === host)) return false;
   const groupSentinels = deployment.sentinels.filter((sentinel) => sentinels.includes(sentinel.name));
   return groupSentinels.every((sentinel) => {
@@ -120,11 +120,11 @@ function monitorsUnusedAddress({ story }: Evidence, { name, sentinels }: Group, 
  * reachable at their announced address. Null if enough are.
  */
 function findSentinelAccessBlocker(
-  { story }: Evidence,
+  { context }: Evidence,
   { sentinels }: Group,
   needed: number,
 ): PermanentBlocker | null {
-  const deployment = story.deployment!;
+  const deployment = context.deployment!;
   const groupSentinels = deployment.sentinels.filter(({ name }) => sentinels.includes(name));
   if (mostInAgreement(groupSentinels, deployment.wiring) >= needed) {
     const reachableCount = foundByOthers(groupSentinels, deployment).length;
@@ -140,8 +140,8 @@ function findSentinelAccessBlocker(
  * True if all Sentinels of the group share one `myid`. A Sentinel ignores hellos that carry its own id
  * (S-HELLO-4).
  */
-function shareOneId({ story }: Evidence, { sentinels }: Group): boolean {
-  const groupSentinels = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
+function shareOneId({ context }: Evidence, { sentinels }: Group): boolean {
+  const groupSentinels = context.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
   const ids = groupSentinels.map(({ config }) => config.myId);
   return ids[0] !== '' && ids.every((id) => id === ids[0]);
 }
@@ -175,7 +175,7 @@ function findReplicaBlocker(
   if (replicas.length > 0) {
     if (replicas.every(({ slavePriority }) => slavePriority === 0)) return 'priority-0';
     if (announceWrongAddresses(evidence, group)) return 'replicas-elsewhere';
-    const { gateway } = evidence.story.deployment!.wiring;
+    const { gateway } = evidence.context.deployment!.wiring;
     // A replica's port may be one that the host publishes for the master, so the replica appears under the
     // master's name.
     if (replicas.every(({ name }) => name === gateway || name === group.master))
@@ -200,8 +200,8 @@ function findReplicaBlocker(
 }
 
 /** True if no replica is reachable at its announced address, which is where the Sentinels connect. */
-function announceWrongAddresses({ story }: Evidence, { master, servers, sentinels }: Group): boolean {
-  const deployment = story.deployment!;
+function announceWrongAddresses({ context }: Evidence, { master, servers, sentinels }: Group): boolean {
+  const deployment = context.deployment!;
   const nodes = [...deployment.redis, ...deployment.sentinels];
   const replicas = deployment.redis.filter(({ name }) => servers.includes(name) && name !== master);
   return !replicas.some((replica) => answersWhereItSays(replica, sentinels[0], nodes, deployment));
@@ -209,11 +209,11 @@ function announceWrongAddresses({ story }: Evidence, { master, servers, sentinel
 
 /** True if all replicas announce hostnames and no Sentinel has resolve-hostnames enabled (S-HOST-1). */
 function announceUnresolvedHostnames(
-  { story }: Evidence,
+  { context }: Evidence,
   { master, sentinels }: Group,
   servers: readonly RedisNode[],
 ): boolean {
-  const groupSentinels = story.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
+  const groupSentinels = context.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
   return (
     groupSentinels.every(({ config }) => !config.resolveHostnames) &&
     servers.every(
@@ -224,8 +224,8 @@ function announceUnresolvedHostnames(
 }
 
 /** True if the server requires a password that the Sentinels do not have. */
-function rejectsSentinelPassword({ story }: Evidence, { name }: Group, { config }: RedisNode): boolean {
-  const records = story.deployment!.sentinels.flatMap((sentinel) =>
+function rejectsSentinelPassword({ context }: Evidence, { name }: Group, { config }: RedisNode): boolean {
+  const records = context.deployment!.sentinels.flatMap((sentinel) =>
     sentinel.config.masters.filter((master) => master.name === name),
   );
   return (
@@ -236,7 +236,7 @@ function rejectsSentinelPassword({ story }: Evidence, { name }: Group, { config 
 
 /** True if no replica knows SLAVEOF under the name that the Sentinels use, because of rename-command. */
 function isSlaveofRenamed(evidence: Evidence, group: Group): boolean {
-  const { renamedCommands } = monitored(evidence.story, group.name)!;
+  const { renamedCommands } = monitored(evidence.context, group.name)!;
   const replicas = serversOf(evidence, group).filter(({ name }) => name !== group.master);
   return replicas.every(
     ({ config }) =>

@@ -24,7 +24,7 @@ export function noFailoverFinding(
   const end = until ?? evidence.document.durationMs;
   const isMarkedDown = sdowns.some((sdown) => sdown.until === null);
   const prediction = until === null ? failoverAhead(evidence, master, isMarkedDown) : null;
-  const obstacle = obstacleOf({ evidence, episode: incident, attempts, ahead: prediction });
+  const obstacle = obstacleOf({ evidence, incident, attempts, prediction });
   const steps = [
     ...incident.actions.map((action) => actionStep(action, host)),
     ...companySteps(evidence, host, from, end),
@@ -38,14 +38,14 @@ export function noFailoverFinding(
   return {
     kind: 'no-failover',
     subject: master,
-    title: `${titleOf(evidence, incident)}: ${obstacle.words}`,
+    title: `${titleOf(evidence, incident)}: ${obstacle.summary}`,
     at: from,
     until,
     steps: inOrder(steps),
     ahead: prediction,
     toChange: obstacle.toChange,
-    obstacle: obstacle.words,
-    ...(obstacle.forGood ? { lasting: lastingOf(evidence.story, master, obstacle.forGood) } : {}),
+    obstacle: obstacle.summary,
+    ...(obstacle.permanentBlocker ? { lasting: lastingOf(evidence.context, master, obstacle.permanentBlocker) } : {}),
     unknown: evidence.run === null ? openQuestions(evidence, incident, attempts) : [],
   };
 }
@@ -118,7 +118,7 @@ const DELAY_EVENTS = new Set(['next-failover-delay']);
 
 function openQuestions(evidence: Evidence, incident: Episode, attempts: readonly RunFailover[]): string[] {
   const { master, host, sdowns } = incident;
-  const withoutSdown = evidence.story.cast.sentinels.filter(
+  const withoutSdown = evidence.context.nodeLabels.sentinels.filter(
     (name) => !sdowns.some(({ sentinel }) => sentinel === name),
   );
   const missing = [

@@ -61,7 +61,7 @@ export interface RunStory {
 
 export interface ObservedRun extends RunStory {
   /** In order of time. */
-  readonly looks: readonly Look[];
+  readonly observations: readonly Look[];
   readonly refusals: readonly ServerRefusal[];
   /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
@@ -70,9 +70,9 @@ export interface ObservedRun extends RunStory {
    * Reruns the simulation with this plan in endpoint of the client of the same name, and returns that client's
    * result.
    */
-  seenBy(client: ClientPlan): RunClient;
+  rerunWithClient(client: ClientPlan): RunClient;
   /** Continues the same run past its end without further actions, and returns the longer result. */
-  later(): RunStory;
+  continued(): RunStory;
 }
 
 /** A long wait of a client, with node names instead of addresses and times in ms after time zero. */
@@ -191,12 +191,12 @@ export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
   let continued: RunStory | null = null;
   return {
     ...run,
-    looks: observations,
+    observations,
     waits,
     plans: prepared.scenario.clients,
-    seenBy: (client) => rerunWithClient(prepared, seed, client),
+    rerunWithClient: (client) => rerunWithClient(prepared, seed, client),
     refusals: serverRefusals(simulation, () => new Simulation(extended, seed)),
-    later: () => {
+    continued: () => {
       if (continued === null) simulation.runTo();
       continued ??= resultSoFar();
       return continued;
@@ -255,7 +255,7 @@ export function readerOf(cluster: Cluster, name: string, atUs: number, zeroUs: n
   return {
     name,
     wallUs: atUs + clockOffsetUs,
-    momentOf: (wallUs) => toMs(wallUs - clockOffsetUs - zeroUs),
+    toRunMs: (wallUs) => toMs(wallUs - clockOffsetUs - zeroUs),
     nameOf: ({ ip, port }) =>
       ip === '' ? UNRESOLVED_LABEL : (nodeAt(cluster, { host: ip, port }, name) ?? ip),
     nameOfId: (id) => nameOfId(cluster, id),

@@ -21,19 +21,19 @@ import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
 
 export interface Obstacle {
   /** A short form of the reason, which ends the title of the finding. */
-  readonly words: string;
+  readonly summary: string;
   readonly steps: readonly Step[];
   readonly toChange: readonly string[];
   /** Null or absent if a failover might succeed in another run. */
-  readonly forGood?: PermanentBlocker | null;
+  readonly permanentBlocker?: PermanentBlocker | null;
 }
 
 /** An incident without a successful failover, with the data needed to explain it. */
 export interface Situation {
   readonly evidence: Evidence;
-  readonly episode: Episode;
+  readonly incident: Episode;
   readonly attempts: readonly RunFailover[];
-  readonly ahead: Ahead | null;
+  readonly prediction: Ahead | null;
 }
 
 export function obstacleOf(incidentContext: Situation): Obstacle {
@@ -53,18 +53,18 @@ const TILT_EVENTS = new Set(['+tilt']);
  * Detects slow DNS failures. Each lookup blocks the whole Sentinel; if that puts a majority into TILT, no
  * leader can be elected.
  */
-function blockedByLookups({ evidence, episode }: Situation): Obstacle | null {
-  const { host, from } = episode;
-  const end = episode.until ?? evidence.document.durationMs;
+function blockedByLookups({ evidence, incident }: Situation): Obstacle | null {
+  const { host, from } = incident;
+  const end = incident.until ?? evidence.document.durationMs;
   const lookups = evidence.document.actions.flatMap((action) =>
     action.t > end ? [] : (failingLookupMs(action, host) ?? []),
   );
   const inTilt = [...new Set(eventsIn(evidence, TILT_EVENTS, from, end).map(({ node }) => node))].sort();
   const longest = Math.max(0, ...lookups);
-  if (longest < MIN_BLOCKING_LOOKUP_MS || inTilt.length < majority(evidence.story.cast.sentinels.length))
+  if (longest < MIN_BLOCKING_LOOKUP_MS || inTilt.length < majority(evidence.context.nodeLabels.sentinels.length))
     return null;
   return {
-    words: `each look-up of the name ${host} took ${setting(longest)} to fail and stopped the whole Sentinel for that long, which put ${list(inTilt)} in TILT, where nobody is replaced`,
+    summary: `each look-up of the name ${host} took ${setting(longest)} to fail and stopped the whole Sentinel for that long, which put ${list(inTilt)} in TILT, where nobody is replaced`,
     steps: [],
     toChange: [FIXED_ADDRESSES],
   };
@@ -101,10 +101,10 @@ function attemptsFailed({ evidence, attempts: all }: Situation): Obstacle | null
         ]),
   ];
   return {
-    words: list(clauses),
+    summary: list(clauses),
     steps: [],
     toChange: [...new Set(ended.flatMap((each) => attemptFixes(evidence, each)))],
-    forGood: permanentBlockerOf(evidence, ended),
+    permanentBlocker: permanentBlockerOf(evidence, ended),
   };
 }
 
@@ -124,12 +124,12 @@ function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): 
  * Detects a delayed attempt. ODOWN starts an attempt at once, unless the Sentinel's last attempt or vote for
  * another was too recent (S-START-2).
  */
-function attemptDelayed({ evidence, episode }: Situation): Obstacle | null {
-  const { from, until, master } = episode;
+function attemptDelayed({ evidence, incident }: Situation): Obstacle | null {
+  const { from, until, master } = incident;
   const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
   if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
   const summary = '2 × failover-timeout have to pass after the last attempt or vote';
-  return { words: summary, steps: [], toChange: [], forGood: placeForGood(evidence, episode) };
+  return { summary, steps: [], toChange: [], permanentBlocker: placeForGood(evidence, incident) };
 }
 
 const ODOWN_EVENTS = new Set(['+odown']);
@@ -138,20 +138,20 @@ const ODOWN_EVENTS = new Set(['+odown']);
 const PEER_REPLY_MS = 1100;
 
 /** True if the failover is missing only because the run ended too early. */
-function endsTooEarly({ evidence, episode, ahead }: Situation, neededMs: number): boolean {
-  if (episode.until !== null) return false;
-  return ahead === null
-    ? evidence.document.durationMs - (episode.sdowns.at(-1)?.from ?? episode.from) < neededMs
-    : ahead.moments.attempt !== null;
+function endsTooEarly({ evidence, incident, prediction }: Situation, neededMs: number): boolean {
+  if (incident.until !== null) return false;
+  return prediction === null
+    ? evidence.document.durationMs - (incident.sdowns.at(-1)?.from ?? incident.from) < neededMs
+    : prediction.moments.attempt !== null;
 }
 
 const TOO_EARLY = 'the run ends before one could start';
 
 function noQuorum(incidentContext: Situation): Obstacle | null {
-  const { evidence, episode } = incidentContext;
-  const { sdowns, master, until } = episode;
+  const { evidence, incident } = incidentContext;
+  const { sdowns, master, until } = incident;
   if (sdowns.length === 0) return null;
-  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { words: TOO_EARLY, steps: [], toChange: [] };
+  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { summary: TOO_EARLY, steps: [], toChange: [] };
   const end = until ?? evidence.document.durationMs;
   const quorum = quorumOf(evidence, master);
   const observations = sdowns.flatMap(({ sentinel, from, until: over }) =>
@@ -165,7 +165,7 @@ function noQuorum(incidentContext: Situation): Obstacle | null {
     const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
     const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
     const summary = `only ${list(sdownSentinels)} held it for down${needed}`;
-    return { words: summary, steps: [], toChange: [] };
+    return { summary, steps: [], toChange: [] };
   }
   const mostAgreed = rest.reduce(
     (best, observation) => (agreeingCount(observation) > agreeingCount(best) ? observation : best),
@@ -173,12 +173,12 @@ function noQuorum(incidentContext: Situation): Obstacle | null {
   );
   const last = new Map(observations.map((observation) => [observation.node, observation]));
   return {
-    words: knowsNobody(mostAgreed.view)
-      ? `the Sentinels know no replica and not one another: they learn both from ${episode.host}, while it answers`
+    summary: knowsNobody(mostAgreed.view)
+      ? `the Sentinels know no replica and not one another: they learn both from ${incident.host}, while it answers`
       : `${agreeingCount(mostAgreed)} of the ${mostAgreed.view.quorum} Sentinels needed held it for down`,
     steps: noQuorumSteps([...last.values()]),
-    toChange: quorumFixes(mostAgreed, episode.host),
-    forGood: quorumForGood(evidence, mostAgreed.view, episode),
+    toChange: quorumFixes(mostAgreed, incident.host),
+    permanentBlocker: quorumForGood(evidence, mostAgreed.view, incident),
   };
 }
 
@@ -187,35 +187,35 @@ function agreeingCount({ view, node }: Look): number {
 }
 
 function notDetected(incidentContext: Situation): Obstacle {
-  const { evidence, episode } = incidentContext;
-  const groups = unseenGroups(evidence, episode);
+  const { evidence, incident } = incidentContext;
+  const groups = unseenGroups(evidence, incident);
   const steps = groups.map((group) => group.step);
   const loads = eventsIn(
     evidence,
     LOADING_EVENTS,
-    episode.from,
-    episode.until ?? evidence.document.durationMs,
+    incident.from,
+    incident.until ?? evidence.document.durationMs,
   );
-  if (loads.some(({ node }) => node === episode.host)) {
+  if (loads.some(({ node }) => node === incident.host)) {
     return {
-      words: 'a master that loads its data counts as alive',
+      summary: 'a master that loads its data counts as alive',
       steps,
       toChange: [
-        `Sentinel never replaces a master that loads: SENTINEL FAILOVER by hand does, as soon as a replica is up, at the price of what ${episode.host} alone has`,
+        `Sentinel never replaces a master that loads: SENTINEL FAILOVER by hand does, as soon as a replica is up, at the price of what ${incident.host} alone has`,
       ],
     };
   }
   const silent = groups.find(({ reason }) => reason === 'silent');
-  if (silent !== undefined && episode.until === null) {
-    const isAttemptPredicted = incidentContext.ahead?.moments.attempt != null;
+  if (silent !== undefined && incident.until === null) {
+    const isAttemptPredicted = incidentContext.prediction?.moments.attempt != null;
     return {
-      words: isAttemptPredicted ? TOO_EARLY : 'the run ends before down-after has passed',
+      summary: isAttemptPredicted ? TOO_EARLY : 'the run ends before down-after has passed',
       steps,
       toChange: [],
     };
   }
   return {
-    words: groups.map(({ words }) => words).join('; '),
+    summary: groups.map(({ summary }) => summary).join('; '),
     steps,
     toChange: groups.flatMap(undetectedFixes),
   };
@@ -240,17 +240,17 @@ function undetectedFixes({ reason, numbers }: UnseenGroup): string[] {
  * Returns fixes for final states that no failover condition explains: Sentinels that permanently disagree
  * about the master, or a replication cycle.
  */
-function finalStateFixes({ evidence, episode }: Situation): string[] {
-  if (episode.until !== null) return [];
+function finalStateFixes({ evidence, incident }: Situation): string[] {
+  if (incident.until !== null) return [];
   const split = splitView(evidence.document);
-  const other = split?.sides.find(({ master }) => master !== episode.host);
-  if (split?.name === episode.master && other !== undefined) {
+  const other = split?.sides.find(({ master }) => master !== incident.host);
+  if (split?.name === incident.master && other !== undefined) {
     return [
       `SENTINEL FAILOVER at ${other.sentinels[0]}, while no attempt is under way: it gives a greater configuration epoch, and only that is followed (S-HELLO-10)`,
     ];
   }
   const cycle = ringOf(evidence.document);
-  if (!cycle?.includes(episode.host)) return [];
+  if (!cycle?.includes(incident.host)) return [];
   return [
     `REPLICAOF NO ONE at the one of ${list(cycle)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
   ];

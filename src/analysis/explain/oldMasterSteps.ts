@@ -19,11 +19,11 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
   const { from, promotedAt } = failover;
   if (promotedAt === null) return [];
   const findSentinelEvent = (event: string) =>
-    (evidence.story.byEvent.get(event) ?? []).find(
+    (evidence.context.byEvent.get(event) ?? []).find(
       ({ t, message }) => t >= promotedAt && t <= until && parseInstance(message).host === from,
     );
   const findOwnEvent = (event: string, message: RegExp) =>
-    (evidence.story.byEvent.get(event) ?? []).find(
+    (evidence.context.byEvent.get(event) ?? []).find(
       (each) => each.node === from && each.t >= promotedAt && each.t <= until && message.test(each.message),
     );
   const demoted = findOwnEvent('role-changed', /^replica/);

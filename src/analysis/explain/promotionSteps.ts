@@ -110,7 +110,7 @@ function promotionSeenStep(
 export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const { promotedAt, leader, master, to, switchAt } = failover;
   if (promotedAt === null) return [];
-  const others = (evidence.story.byEvent.get('+switch-master') ?? []).filter((event) => {
+  const others = (evidence.context.byEvent.get('+switch-master') ?? []).filter((event) => {
     const change = parseSwitch(event.message);
     return event.t >= promotedAt && event.node !== leader && change.master === master && change.to === to;
   });
@@ -145,8 +145,8 @@ function groupByTime(events: readonly RunEvent[], windowMs: number): RunEvent[][
   return groups;
 }
 
-function helloSenderOf({ story }: Evidence, event: RunEvent): string | undefined {
-  const update = (story.byEvent.get('+config-update-from') ?? []).findLast(
+function helloSenderOf({ context }: Evidence, event: RunEvent): string | undefined {
+  const update = (context.byEvent.get('+config-update-from') ?? []).findLast(
     ({ node, t }) => node === event.node && t <= event.t && event.t - t < 50,
   );
   return update === undefined ? undefined : parseInstance(update.message).host;
@@ -195,7 +195,7 @@ function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
 
 function leaderSwitchStep(evidence: Evidence, failover: RunFailover, others: readonly RunEvent[]): Step {
   const { leader, to, switchAt, promotedAt } = failover;
-  const timedOut = (evidence.story.byEvent.get('+failover-end-for-timeout') ?? []).some(
+  const timedOut = (evidence.context.byEvent.get('+failover-end-for-timeout') ?? []).some(
     ({ node, t }) => node === leader && t >= promotedAt! && t <= switchAt!,
   );
   const earlier = others.filter(({ t }) => t < switchAt!).length;

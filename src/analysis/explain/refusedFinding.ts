@@ -292,8 +292,8 @@ function causeSteps(
  * Returns the nodes and clients among an action's arguments, without other arguments such as `full` for a
  * disk.
  */
-function targetsOf({ story, document }: Evidence, action: RunAction): readonly string[] {
-  const { sentinels, redis } = story.cast;
+function targetsOf({ context, document }: Evidence, action: RunAction): readonly string[] {
+  const { sentinels, redis } = context.nodeLabels;
   const known = new Set([...sentinels, ...redis, ...document.clients.map(({ name }) => name)]);
   return [...new Set(action.args.flat().map(String))].filter((name) => known.has(name));
 }

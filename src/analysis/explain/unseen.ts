@@ -28,14 +28,14 @@ interface UndetectedReason {
 export interface UnseenGroup extends UndetectedReason {
   readonly step: Step;
   /** A short form of the reason, which ends the title of the finding. */
-  readonly words: string;
+  readonly summary: string;
 }
 
 /** Groups the Sentinels that did not mark the master as down by their reason. */
 export function unseenGroups(evidence: Evidence, incident: Episode): UnseenGroup[] {
   if (evidence.run === null) return undetectedInDocument(evidence, incident);
   const groups = new Map<string, { nodes: string[]; longest: UndetectedReason }>();
-  for (const node of evidence.story.cast.sentinels) {
+  for (const node of evidence.context.nodeLabels.sentinels) {
     if (incident.sdowns.some(({ sentinel }) => sentinel === node)) continue;
     const undetected = whyUndetected(evidence, incident, node);
     const key = `${undetected.reason} ${undetected.what}`;
@@ -53,7 +53,7 @@ function createGroup(nodes: readonly string[], undetected: UndetectedReason): Un
   return {
     ...undetected,
     step: stepOf(at, nodes, what, undetected),
-    words: because === '' ? `${list(nodes)} ${what}` : because,
+    summary: because === '' ? `${list(nodes)} ${what}` : because,
   };
 }
 
@@ -118,7 +118,7 @@ function undetectedInDocument(
       at: end,
       what: '',
       ...details,
-      words: summary,
+      summary,
       step: step(end, null, `no Sentinel held ${host} for down`, details),
     },
   ];

@@ -84,7 +84,7 @@ export interface Reader {
   readonly name: string;
   readonly wallUs: number;
   /** Converts a wall-clock time to ms after time zero. */
-  momentOf(wallUs: number): number;
+  toRunMs(wallUs: number): number;
   nameOf(address: Address): string;
   nameOfId(id: string): string;
 }
@@ -109,10 +109,10 @@ function replicaView(state: SentinelState, replica: Instance, reader: Reader): R
     runId,
     unfitness: unfitness(state, replica, reader.wallUs),
     infoPeriodMs: infoPeriodMs(state, replica),
-    lastInfoAt: infoRefreshUs === 0 ? null : reader.momentOf(infoRefreshUs),
+    lastInfoAt: infoRefreshUs === 0 ? null : reader.toRunMs(infoRefreshUs),
     roleReported: replica.roleReported === SLAVE ? 'replica' : 'master',
-    roleReportedAt: reader.momentOf(replica.roleReportedUs),
-    demotion: { waitMs, reason, since: reader.momentOf(sinceUs) },
+    roleReportedAt: reader.toRunMs(replica.roleReportedUs),
+    demotion: { waitMs, reason, since: reader.toRunMs(sinceUs) },
   };
 }
 
@@ -144,9 +144,9 @@ export function masterView(state: SentinelState, master: Instance, reader: Reade
     host: reader.nameOf(master.address),
     downReason: downReason(state, master, link, reader.wallUs),
     silenceMs: since === 0 ? 0 : toMs(reader.wallUs - since),
-    silentSince: since === 0 ? null : reader.momentOf(since),
+    silentSince: since === 0 ? null : reader.toRunMs(since),
     answersWithErrors: link.actPingUs !== 0 && link.lastPongUs > link.actPingUs,
-    roleReportedAt: reader.momentOf(master.roleReportedUs),
+    roleReportedAt: reader.toRunMs(master.roleReportedUs),
     subjectivelyDown: (master.flags & S_DOWN) !== 0,
     objectivelyDown: (master.flags & O_DOWN) !== 0,
     downAfterMs: master.downAfterMs,
@@ -157,7 +157,7 @@ export function masterView(state: SentinelState, master: Instance, reader: Reade
     failoverState: FAILOVER_STATE_TEXT[master.failoverState]!,
     vote:
       master.leader === '' ? null : { candidate: reader.nameOfId(master.leader), epoch: master.leaderEpoch },
-    nextAttemptAt: nextUs === 0 ? null : reader.momentOf(nextUs),
+    nextAttemptAt: nextUs === 0 ? null : reader.toRunMs(nextUs),
     voters: votersOf(state, master, peers, reader),
     votesNeeded: votesNeeded(peers.length + 1, master.quorum),
     peers: sortByName(peers.map((entry) => peerView(state, entry, reader))),

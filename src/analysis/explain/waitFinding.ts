@@ -145,7 +145,7 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
 function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
   const plan = run!.plans.find(({ name }) => name === client.name)!;
   for (const fix of mendsOf(plan)) {
-    const gaps = gapsOf(run!.seenBy(fix.client));
+    const gaps = gapsOf(run!.rerunWithClient(fix.client));
     const remainingMs = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
     if (remainingMs < (to - from) / 2)
       return [`${fix.text}: then the gap is ${remainingMs === 0 ? 'gone' : span(remainingMs)}`];

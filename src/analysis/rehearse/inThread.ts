@@ -11,10 +11,10 @@ import type { Rehearsed } from './rehearse.ts';
 export interface Order {
   readonly file: string;
   readonly deployment: string;
-  readonly reading: LoadOptions;
+  readonly loadOptions: LoadOptions;
   readonly seed: number;
   /** Command-line arguments for the runbook, if it is a script. */
-  readonly given: readonly string[];
+  readonly scriptArgs: readonly string[];
 }
 
 export type Outcome = { readonly rehearsed: Rehearsed } | { readonly diagnostics: readonly Diagnostic[] };

@@ -52,9 +52,9 @@ type StepEffects = Pick<
 /** The cluster state and the lengths of the host's logs when a step began. */
 interface StepStart {
   readonly before: Look;
-  readonly records: number;
-  readonly unsimulated: number;
-  readonly restorations: number;
+  readonly recordCount: number;
+  readonly unsimulatedCount: number;
+  readonly restorationCount: number;
 }
 
 export class Rehearsal {
@@ -78,31 +78,31 @@ export class Rehearsal {
   }
 
   #beginStep(): StepStart {
-    const { records, unsimulated, data, site } = this.host;
+    const { records, unsimulated, data, runtime } = this.host;
     return {
-      before: lookOf(site),
-      records: records.length,
-      unsimulated: unsimulated.length,
-      restorations: data.restorations.length,
+      before: lookOf(runtime),
+      recordCount: records.length,
+      unsimulatedCount: unsimulated.length,
+      restorationCount: data.restorations.length,
     };
   }
 
-  #endStep({ before, unsimulated, restorations }: StepStart): StepEffects {
+  #endStep({ before, unsimulatedCount, restorationCount }: StepStart): StepEffects {
     const { host } = this;
-    const after = lookOf(host.site);
+    const after = lookOf(host.runtime);
     return {
       before,
       switchedMs: this.#firstSwitchAfter(before.atMs),
       after,
       afterPause: after,
-      unsimulated: host.unsimulated.slice(unsimulated),
-      restorations: host.data.restorations.slice(restorations),
+      unsimulated: host.unsimulated.slice(unsimulatedCount),
+      restorations: host.data.restorations.slice(restorationCount),
     };
   }
 
   /** Returns the time of the first `+switch-master` after `sinceMs`, in ms. Null if there was none. */
   #firstSwitchAfter(sinceMs: number): number | null {
-    const { recorder, zeroUs } = this.host.site.play;
+    const { recorder, zeroUs } = this.host.runtime.simulation;
     const switchEvent = recorder.announcements.find(
       ({ event, atUs }) => event === '+switch-master' && atUs - zeroUs > 1000 * sinceMs,
     );
@@ -133,11 +133,11 @@ export class Rehearsal {
       this.#collectRecords();
       onLine(next);
       this.#line = next;
-      host.rounds = 0;
+      host.loopIterations = 0;
     };
-    const execution = await host.shell.type(lines.map(({ text }) => text).join('\n'), stepFunctions);
+    const execution = await host.shell.runInput(lines.map(({ text }) => text).join('\n'), stepFunctions);
     this.#collectRecords();
-    const lineResults = execution.said.map(({ line, stdout, stderr }): Outcome => {
+    const lineResults = execution.lineOutputs.map(({ line, stdout, stderr }): Outcome => {
       const input = lines[line - 1];
       const records = this.#recordsByLine.get(line) ?? [];
       return {
@@ -184,7 +184,7 @@ export class Rehearsal {
     if (this.#pauseBetweenSteps() === 'started-again') return result;
     return {
       ...result,
-      afterPause: lookOf(this.host.site),
+      afterPause: lookOf(this.host.runtime),
       switchedMs: this.#firstSwitchAfter(result.before.atMs),
     };
   }
@@ -194,7 +194,7 @@ export class Rehearsal {
     { steps, text: source, stepFunctions }: Runbook,
     scriptArgs: readonly string[],
   ): Promise<StepRun[]> {
-    this.host.shell.give(scriptArgs);
+    this.host.shell.setArguments(scriptArgs);
     const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
     const effectsByStep = new Map<Step, StepEffects>();
     const stepAt = (line: number) => steps.findLast((step) => step.line <= line);
@@ -206,7 +206,7 @@ export class Rehearsal {
       if (current === undefined) return;
       const before = startedSteps.has(current) ? effectsByStep.get(current)!.before : start.before;
       effectsByStep.set(current, this.#endStep({ ...start, before }));
-      if (this.host.records.length > start.records) startedSteps.add(current);
+      if (this.host.records.length > start.recordCount) startedSteps.add(current);
     };
     const onLine = (line: number) => {
       const next = stepAt(line);
@@ -231,11 +231,11 @@ export class Rehearsal {
    * Lets the reader's pause pass. If the step removed all containers, starts them again for the next step.
    */
   #pauseBetweenSteps(): 'as-it-was' | 'started-again' {
-    const { site } = this.host;
-    site.pass(seconds(STEP_PAUSE_S));
-    if (site.containers.length === 0 || site.containers.some((container) => !container.isRemoved))
+    const { runtime } = this.host;
+    runtime.advance(seconds(STEP_PAUSE_S));
+    if (runtime.containers.length === 0 || runtime.containers.some((container) => !container.isRemoved))
       return 'as-it-was';
-    site.start(site.containers.filter(({ service }) => this.host.isActive(service)));
+    runtime.start(runtime.containers.filter(({ service }) => this.host.isActive(service)));
     return 'started-again';
   }
 }

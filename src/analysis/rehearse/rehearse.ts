@@ -43,9 +43,9 @@ export interface Rehearsed {
   readonly text: string;
   readonly deployment: string;
   /** True if the runbook is a script that reads arguments and was given none. */
-  readonly isUncalled: boolean;
-  readonly isWatched: boolean;
-  readonly blocks: readonly Block[];
+  readonly lacksArguments: boolean;
+  readonly hasSentinels: boolean;
+  readonly steps: readonly Block[];
   /** The `- [ ]` items with their answers. */
   readonly checklist: readonly Answered[];
   /** The false claims in the runbook's prose. */
@@ -79,7 +79,7 @@ function readRunbook(file: string): Runbook {
 interface LoadedDeployment {
   readonly prepared: PreparedRun;
   /** The error that prevents the deployment from starting as written. Null if it starts. */
-  readonly unstartable: string | null;
+  readonly startError: string | null;
 }
 
 /**
@@ -89,14 +89,14 @@ interface LoadedDeployment {
 function loadForRehearsal(path: string, baseOptions: LoadOptions): LoadedDeployment {
   const options = { ...baseOptions, sentinelsOptional: true } as const;
   try {
-    return { prepared: prepare(path, options), unstartable: null };
+    return { prepared: prepare(path, options), startError: null };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const [first] = error.diagnostics.filter(({ severity }) => severity === 'error');
     try {
       return {
         prepared: prepare(path, { ...options, asIfMended: true }),
-        unstartable: first?.message ?? null,
+        startError: first?.message ?? null,
       };
     } catch {
       throw error;
@@ -158,20 +158,20 @@ export async function rehearse(
   scriptArgs: readonly string[] = [],
 ): Promise<Rehearsed> {
   const runbook = readRunbook(file);
-  const { prepared, unstartable } = loadForRehearsal(path, options);
+  const { prepared, startError } = loadForRehearsal(path, options);
   const executor = new Rehearsal(prepared, seed);
-  const { deployment } = executor.host.site;
-  const { health, site } = executor.host;
-  await health.look();
+  const { deployment } = executor.host.runtime;
+  const { health, runtime } = executor.host;
+  await health.evaluate();
   const evidence = evidenceOf(deployment, path, seed, {
-    unhealthy: site.containers
+    unhealthy: runtime.containers
       .filter((container) => health.statusOf(container) === 'unhealthy')
       .map(({ name }) => name),
-    start: lookOf(executor.host.site),
-    published: publishedPortsOf(executor.host.site.containers),
+    start: lookOf(executor.host.runtime),
+    published: publishedPortsOf(executor.host.runtime.containers),
     text: runbook.text,
   });
-  const initiallyLockedOut = lockedOut(executor.host.site);
+  const initiallyLockedOut = lockedOut(executor.host.runtime);
   const evaluator = new Judge();
   const disruptions = new Disruptions();
   const completedRuns: StepRun[] = [];
@@ -187,8 +187,8 @@ export async function rehearse(
       return { ...common, verdict: isSkipped ? 'skip' : 'wrong', what, findings: [] };
     }
     completedRuns.push(run);
-    const context = castOf(executor.host, disruptions.after(run, executor.host));
-    const { verdict, findings } = evaluator.judge(run, context);
+    const context = castOf(executor.host, disruptions.update(run, executor.host));
+    const { verdict, findings } = evaluator.evaluate(run, context);
     return {
       ...common,
       verdict,
@@ -204,24 +204,24 @@ export async function rehearse(
     for (const step of runbook.steps)
       reports.push(reportOf(step, step.skipReason === null ? await executor.run(step) : null));
   }
-  const failedStartStep = unstartable === null ? undefined : findStartStep(completedRuns)?.step;
+  const failedStartStep = startError === null ? undefined : findStartStep(completedRuns)?.step;
   const lockout = lockoutIn(
     completedRuns,
-    lockedOut(executor.host.site).filter((name) => !initiallyLockedOut.includes(name)),
+    lockedOut(executor.host.runtime).filter((name) => !initiallyLockedOut.includes(name)),
   );
   const finalReports = reports.map((report) => {
-    if (report.n === failedStartStep?.n) return withStartError(report, unstartable!);
+    if (report.n === failedStartStep?.n) return withStartError(report, startError!);
     return report.n === lockout?.run.step.n ? withFinding(report, lockout.finding) : report;
   });
   return {
     file,
     text: runbook.text,
     deployment: deployment.name,
-    isWatched: deployment.sentinels.length > 0,
-    isUncalled: lacksArguments,
-    blocks: finalReports,
+    hasSentinels: deployment.sentinels.length > 0,
+    lacksArguments,
+    steps: finalReports,
     checklist: answerChecklist(runbook, evidence),
     claims: falseClaims(runbook, evidence),
-    simulatedMs: executor.host.site.nowMs,
+    simulatedMs: executor.host.runtime.nowMs,
   };
 }

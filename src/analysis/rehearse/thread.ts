@@ -7,9 +7,9 @@ import { rehearse } from './rehearse.ts';
 // Makes the shell deterministic: a rehearsal must depend only on its inputs.
 Math.random = () => 0.5;
 
-const { file, deployment, reading, seed, given } = workerData as Order;
+const { file, deployment, loadOptions, seed, scriptArgs } = workerData as Order;
 try {
-  const message: Outcome = { rehearsed: await rehearse(file, deployment, reading, seed, given) };
+  const message: Outcome = { rehearsed: await rehearse(file, deployment, loadOptions, seed, scriptArgs) };
   parentPort!.postMessage(message);
 } catch (error) {
   if (!(error instanceof InputError)) throw error;

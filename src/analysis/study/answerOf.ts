@@ -75,7 +75,7 @@ function estimateFigures(estimate: Estimator): YearFigures {
 }
 
 function outagesOf(stats: Standings, candidate: Runner): Outages | null {
-  const downtimes = stats.deaths(candidate)?.downtimes ?? [];
+  const downtimes = stats.crashSample(candidate)?.downtimes ?? [];
   const [median, p99] = [quantileEstimate(downtimes, 50), quantileEstimate(downtimes, 99)];
   if (median === null || p99 === null) return null;
   const ascending = [...downtimes].sort((a, b) => a - b);
@@ -90,7 +90,7 @@ function outagesOf(stats: Standings, candidate: Runner): Outages | null {
 function sharesOf(stats: Standings, candidate: Runner): FaultShare[] {
   return stats.study.faults.map(({ name }) => ({
     fault: name,
-    runs: stats.trials.reduce(
+    runs: stats.faultCases.reduce(
       (sum, faultCase, index) => sum + (faultCase.name === name ? (candidate.samples[index]?.runs ?? 0) : 0),
       0,
     ),
@@ -102,8 +102,8 @@ function sharesOf(stats: Standings, candidate: Runner): FaultShare[] {
 
 function describeFault(stats: Standings, fault: Fault): StudyFault {
   const { name, about, per, perYear, length, source, basis, isApart = false } = fault;
-  const current = stats.runners.find(({ variant }) => variant.isCurrent) ?? stats.runners[0]!;
-  const inAll = stats.trials.reduce(
+  const current = stats.candidates.find(({ variant }) => variant.isCurrent) ?? stats.candidates[0]!;
+  const inAll = stats.faultCases.reduce(
     (sum, faultCase) => sum + (faultCase.name === name ? yearlyRate(faultCase, [fault], current.variant) : 0),
     0,
   );
@@ -123,16 +123,16 @@ function describeFault(stats: Standings, fault: Fault): StudyFault {
 export interface Ending {
   readonly end: Answer['end'];
   /** Returns the worst run of a variant. Null if there is none, or the study is still running. */
-  worstOf(candidate: Runner): WorstRun | null;
+  worstRunOf(candidate: Runner): WorstRun | null;
 }
 
-export function answerOf(stats: Standings, { end, worstOf }: Ending): Answer {
-  const { study, runners } = stats;
-  const { leader } = stats;
+export function answerOf(stats: Standings, { end, worstRunOf }: Ending): Answer {
+  const { study, candidates } = stats;
+  const { best } = stats;
   const reference =
-    (study.isComparison ? runners[0] : leader) ??
-    runners.find(({ variant }) => variant.isCurrent) ??
-    runners[0]!;
+    (study.isComparison ? candidates[0] : best) ??
+    candidates.find(({ variant }) => variant.isCurrent) ??
+    candidates[0]!;
   const requirements = study.requirements.map(
     ({ text, isYearly, expectation }): StudyRequirement => ({
       text,
@@ -143,13 +143,13 @@ export function answerOf(stats: Standings, { end, worstOf }: Ending): Answer {
       isYearly,
     }),
   );
-  const variants = runners.map((candidate): VariantAnswer => {
+  const variants = candidates.map((candidate): VariantAnswer => {
     const { name, settings, isCurrent } = candidate.variant;
     return {
       name,
       settings,
       isCurrent,
-      isRecommended: candidate === leader,
+      isRecommended: candidate === best,
       runs: runsOf(candidate),
       year: estimateFigures((figure) => stats.yearly(candidate, figure)),
       price: stats.yearly(candidate, 'price'),
@@ -160,11 +160,11 @@ export function answerOf(stats: Standings, { end, worstOf }: Ending): Answer {
       shares: sharesOf(stats, candidate),
       crash: outagesOf(stats, candidate),
       requirements: stats
-        .judgements(candidate)
+        .requirementResults(candidate)
         .map((result, index) => ({ text: requirements[index]!.text, ...result })),
-      worst: worstOf(candidate),
+      worst: worstRunOf(candidate),
       emptied: stats.yearly(candidate, 'emptied'),
-      stuck: candidate.samples.reduce((sum, sample) => sum + (sample?.stuck ?? 0), 0),
+      stuck: candidate.samples.reduce((sum, sample) => sum + (sample?.stuckRuns ?? 0), 0),
     };
   });
   return {
@@ -172,8 +172,8 @@ export function answerOf(stats: Standings, { end, worstOf }: Ending): Answer {
     source: `sentinelsim ${VERSION}`,
     question: study.question,
     deployment: study.deployment,
-    ...sentencesOf(stats, leader, end),
-    recommended: leader?.variant.name ?? null,
+    ...sentencesOf(stats, best, end),
+    recommended: best?.variant.name ?? null,
     reference: reference.variant.name,
     end,
     requirements,

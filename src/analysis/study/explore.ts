@@ -37,12 +37,12 @@ export async function* explore(study: Study, options: Exploring = {}): AsyncGene
         runs += result.outcomes.length;
         progress?.(runs);
       }
-      sampler.take(planned, results);
+      sampler.addResults(planned, results);
       if (stop.aborted || performance.now() >= deadline) break;
-      yield answerOf(sampler, { end: 'underway', worstOf: () => null });
+      yield answerOf(sampler, { end: 'underway', worstRunOf: () => null });
     }
-    const end = sampler.isFirm ? 'firm' : stop.aborted ? 'stopped' : 'budget';
-    yield answerOf(sampler, { end, worstOf: (candidate) => worstRun(sampler, candidate, folder) });
+    const end = sampler.isConclusive ? 'firm' : stop.aborted ? 'stopped' : 'budget';
+    yield answerOf(sampler, { end, worstRunOf: (candidate) => worstRun(sampler, candidate, folder) });
   } finally {
     if (options.player === undefined) await executor.close();
   }

@@ -30,7 +30,7 @@ function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerd
 /** The measured value for each master crash. A failover that never happened counts as `Number.MAX_VALUE`. */
 function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
   if (expectation.kind === 'downtime') return sample.downtimes;
-  if (expectation.kind === 'lostWrites') return sample.losses;
+  if (expectation.kind === 'lostWrites') return sample.lostWrites;
   return sample.failovers.map((ms) => ms ?? Number.MAX_VALUE);
 }
 

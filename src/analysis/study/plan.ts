@@ -84,7 +84,7 @@ function requirementsOf(texts: readonly string[], { deployment }: Scenario): Stu
   });
 }
 
-function titleOf({ question, dimensions, named }: Question, variants: readonly Variant[]): string {
+function titleOf({ question, dimensions, namedVariants }: Question, variants: readonly Variant[]): string {
   if (question !== null) return question;
   const varied = dimensions.map((settings) => {
     const texts = settings.map(({ name, value }) => settingOf(name, value).text);
@@ -92,7 +92,7 @@ function titleOf({ question, dimensions, named }: Question, variants: readonly V
   });
   if (varied.length > 0) return varied.join(' ');
   const names = variants.map(({ name }) => name);
-  if (names.length === 1 && named.length === 0) return 'What does a year cost?';
+  if (names.length === 1 && namedVariants.length === 0) return 'What does a year cost?';
   return `${names.slice(0, -1).join(', ')} or ${names.at(-1)}?`;
 }
 
@@ -166,9 +166,9 @@ function withSuggestions(request: Question): {
   readonly request: Question;
   readonly because: readonly string[];
 } {
-  const { places, dimensions, named } = request;
-  if (places.length !== 1 || dimensions.length + named.length > 0) return { request, because: [] };
-  const { scenario } = prepare(places[0]!.path, places[0]!.reading);
+  const { sources, dimensions, namedVariants } = request;
+  if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return { request, because: [] };
+  const { scenario } = prepare(sources[0]!.path, sources[0]!.reading);
   const suggestions = suggestedFor(scenario.deployment);
   return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
 }
@@ -198,11 +198,11 @@ export function reportSilent(
 export function planStudy(original: Question, options: Extent): Study {
   const { request, because } = withSuggestions(original);
   const problems: Problems = [];
-  const prepared = request.places.map(({ path, reading }) => prepare(path, reading));
+  const prepared = request.sources.map(({ path, reading }) => prepare(path, reading));
   const bases = prepared.map((each) => baseOf(each, request.application));
-  const names = deploymentNames(request.places);
+  const names = deploymentNames(request.sources);
   const [first] = bases;
-  const isGrid = request.dimensions.length > 0 || request.named.length === 0;
+  const isGrid = request.dimensions.length > 0 || request.namedVariants.length === 0;
   const grid = bases.flatMap((base, index) =>
     combinations(isGrid ? request.dimensions : []).map((settings) => {
       const deploymentName = names[index]!;
@@ -222,10 +222,10 @@ export function planStudy(original: Question, options: Extent): Study {
       return { ...variant, name, isCurrent: variant.isCurrent && index === 0 };
     }),
   );
-  const namedVariants = request.named.map(({ name, wishes, place }) => {
-    const base = place === null ? first! : baseOf(prepare(place.path, place.reading), request.application);
-    const variant = variantOf(base, wishes, name, problems);
-    return { ...variant, isCurrent: variant.isCurrent && place === null };
+  const namedVariants = request.namedVariants.map(({ name, settings, source }) => {
+    const base = source === null ? first! : baseOf(prepare(source.path, source.reading), request.application);
+    const variant = variantOf(base, settings, name, problems);
+    return { ...variant, isCurrent: variant.isCurrent && source === null };
   });
   throwErrors(problems);
   const variants = [...(isGrid ? grid : []), ...namedVariants];
@@ -243,7 +243,7 @@ export function planStudy(original: Question, options: Extent): Study {
     question: titleOf(request, variants),
     deployment: `${deployment.name}: ${nodeCountsText(deployment)}`,
     variants,
-    isComparison: request.places.length > 1,
+    isComparison: request.sources.length > 1,
     faults,
     requirements: requirementsOf(request.require, first!.scenario),
     isRead,

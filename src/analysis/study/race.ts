@@ -32,7 +32,7 @@ interface PlannedJob {
 }
 
 export class AdaptiveSampler extends Standings {
-  isFirm = false;
+  isConclusive = false;
   #batches = 0;
 
   /**
@@ -42,18 +42,18 @@ export class AdaptiveSampler extends Standings {
   next(): readonly PlannedJob[] {
     const { isFixed = false } = this.study;
     if (this.#batches++ === 0)
-      return this.runners.flatMap((candidate) =>
+      return this.candidates.flatMap((candidate) =>
         isFixed ? this.#fixedJobs(candidate) : this.#initialJobs(candidate),
       );
     this.#eliminateWorseVariants();
-    const active = this.runners.filter(({ isOut }) => !isOut);
-    const best = this.leader;
+    const active = this.candidates.filter(({ isEliminated }) => !isEliminated);
+    const best = this.best;
     const isUndecided = active.some((candidate) =>
-      this.judgements(candidate).some(({ verdict }) => verdict === 'open'),
+      this.requirementResults(candidate).some(({ verdict }) => verdict === 'open'),
     );
-    this.isFirm = !isUndecided && active.length <= 1 && (this.runners.length > 1 || this.isSharp(active[0]!));
+    this.isConclusive = !isUndecided && active.length <= 1 && (this.candidates.length > 1 || this.isPrecise(active[0]!));
     const remainingRuns = this.study.runs - Math.max(...active.map(runsOf));
-    if (this.isFirm || isFixed || remainingRuns <= 0 || active.length === 0) return [];
+    if (this.isConclusive || isFixed || remainingRuns <= 0 || active.length === 0) return [];
     const batchRuns = Math.min(remainingRuns, Math.max(64, Math.ceil(this.study.runs / 6)));
     const rounds = this.#allocateRounds(best ?? active[0]!, active, batchRuns, isUndecided);
     return active.flatMap((candidate) =>
@@ -62,7 +62,7 @@ export class AdaptiveSampler extends Standings {
   }
 
   #initialJobs(candidate: Runner): PlannedJob[] {
-    return this.trials.flatMap((faultCase, index) =>
+    return this.faultCases.flatMap((faultCase, index) =>
       this.#jobs(candidate, index, this.#initialRounds(faultCase)),
     );
   }
@@ -80,19 +80,19 @@ export class AdaptiveSampler extends Standings {
    */
   #fixedJobs(candidate: Runner): PlannedJob[] {
     const maxPerCase = (getValue: (candidate: Runner, index: number) => number) =>
-      this.trials.map((_, index) => Math.max(...this.runners.map((each) => getValue(each, index))));
-    const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.width ?? 1);
+      this.faultCases.map((_, index) => Math.max(...this.candidates.map((each) => getValue(each, index))));
+    const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.runsPerRound ?? 1);
     const rates = maxPerCase(({ rates }, index) =>
-      this.isCompared(this.trials[index]!) ? rates[index]! : 0,
+      this.isCompared(this.faultCases[index]!) ? rates[index]! : 0,
     );
-    const initial = this.trials.map((faultCase) => this.#initialRounds(faultCase));
+    const initial = this.faultCases.map((faultCase) => this.#initialRounds(faultCase));
     const remainingRuns = Math.max(
       0,
       this.study.runs - initial.reduce((sum, each, index) => sum + each * roundSizes[index]!, 0),
     );
     const crashRuns = this.study.requirements.some(({ isYearly }) => !isYearly) ? remainingRuns / 2 : 0;
     const extra = neymanAllocation(rates.map(Math.sqrt), roundSizes, remainingRuns - crashRuns);
-    return this.trials.flatMap((faultCase, index) =>
+    return this.faultCases.flatMap((faultCase, index) =>
       this.#jobs(
         candidate,
         index,
@@ -110,17 +110,17 @@ export class AdaptiveSampler extends Standings {
   #jobs(candidate: Runner, caseIndex: number, rounds: number): PlannedJob[] {
     const sample = candidate.samples[caseIndex];
     if (sample == null || rounds === 0) return [];
-    const { width, runs } = sample;
-    const maxRoundsPerJob = Math.max(1, Math.floor(RUNS_PER_JOB / width));
+    const { runsPerRound, runs } = sample;
+    const maxRoundsPerJob = Math.max(1, Math.floor(RUNS_PER_JOB / runsPerRound));
     const jobs: PlannedJob[] = [];
     for (let done = 0; done < rounds; done += maxRoundsPerJob) {
-      const count = width * Math.min(maxRoundsPerJob, rounds - done);
+      const count = runsPerRound * Math.min(maxRoundsPerJob, rounds - done);
       const fields = {
         cluster: candidate.cluster,
-        fault: trialText(this.trials[caseIndex]!),
+        fault: trialText(this.faultCases[caseIndex]!),
         seed: this.study.seed,
       };
-      const job = jobOf({ ...fields, first: runs + done * width, count }, this.study.build);
+      const job = jobOf({ ...fields, first: runs + done * runsPerRound, count }, this.study.build);
       jobs.push({ job, runner: candidate, trial: caseIndex });
     }
     return jobs;
@@ -130,7 +130,7 @@ export class AdaptiveSampler extends Standings {
    * Adds the results of the planned jobs, looked up by job key. If a result is missing, later results of the
    * same sample are ignored.
    */
-  take(planned: readonly PlannedJob[], results: ReadonlyMap<string, JobResult>): void {
+  addResults(planned: readonly PlannedJob[], results: ReadonlyMap<string, JobResult>): void {
     const incomplete = new Set<Sample>();
     for (const { job, runner, trial } of planned) {
       const sample = runner.samples[trial]!;
@@ -141,19 +141,19 @@ export class AdaptiveSampler extends Standings {
   }
 
   #eliminateWorseVariants(): void {
-    const best = this.leader;
+    const best = this.best;
     if (best === null) return;
-    const alpha = DOUBT / INTERIM_ANALYSES / this.runners.length;
-    for (const candidate of this.runners) {
-      if (candidate === best || candidate.isOut) continue;
-      const missesRequirement = this.judgements(candidate).some(({ verdict }) => verdict === 'missed');
+    const alpha = DOUBT / INTERIM_ANALYSES / this.candidates.length;
+    for (const candidate of this.candidates) {
+      if (candidate === best || candidate.isEliminated) continue;
+      const missesRequirement = this.requirementResults(candidate).some(({ verdict }) => verdict === 'missed');
       const { low } = this.difference(candidate, best, 'price', alpha);
-      candidate.isOut = missesRequirement || low > 0 || this.isAlike(best, candidate);
+      candidate.isEliminated = missesRequirement || low > 0 || this.isEquivalent(best, candidate);
     }
   }
 
   #weightedCosts({ samples, rates }: Runner): Rounds[] {
-    return this.trials.map((faultCase, index) =>
+    return this.faultCases.map((faultCase, index) =>
       this.isCompared(faultCase)
         ? (samples[index]?.rounds.price ?? []).map((each) => rates[index]! * each)
         : [],
@@ -171,17 +171,17 @@ export class AdaptiveSampler extends Standings {
       others.length === 0
         ? [this.#weightedCosts(best)]
         : others.map((other) => this.differences(other, best, 'price'));
-    const deviations = this.trials.map((_, index) =>
+    const deviations = this.faultCases.map((_, index) =>
       Math.max(0, ...parts.map((each) => standardDeviation(each[index]!))),
     );
-    const roundSizes = this.trials.map((_, index) => best.samples[index]?.width ?? 1);
-    const rates = this.trials.map((faultCase, index) =>
+    const roundSizes = this.faultCases.map((_, index) => best.samples[index]?.runsPerRound ?? 1);
+    const rates = this.faultCases.map((faultCase, index) =>
       this.isCompared(faultCase) ? best.rates[index]! : 0,
     );
     const crashRuns = isUndecided ? Math.floor(runs / 2) : 0;
     const byUncertainty = neymanAllocation(deviations, roundSizes, (runs - crashRuns) * 0.7);
     const byRate = neymanAllocation(rates.map(Math.sqrt), roundSizes, (runs - crashRuns) * 0.3);
-    return this.trials.map((faultCase, index) =>
+    return this.faultCases.map((faultCase, index) =>
       Math.round(
         faultCase === DEATH ? crashRuns / roundSizes[index]! : byUncertainty[index]! + byRate[index]!,
       ),

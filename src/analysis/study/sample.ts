@@ -35,7 +35,7 @@ export interface Pace {
    * True if clients also read from replicas. Time without a readable replica then costs as much as write
    * downtime.
    */
-  readonly isRead: boolean;
+  readonly readsFromReplicas: boolean;
 }
 
 /**
@@ -60,8 +60,8 @@ export class Sample {
    */
   readonly downtimes: number[] = [];
   readonly failovers: (number | null)[] = [];
-  readonly losses: number[] = [];
-  stuck = 0;
+  readonly lostWrites: number[] = [];
+  stuckRuns = 0;
   worst: Worst | null = null;
   readonly #weights: readonly number[];
   readonly #load: Pace;
@@ -77,12 +77,12 @@ export class Sample {
     this.#keepsRunValues = keepsRunValues;
   }
 
-  get width(): number {
+  get runsPerRound(): number {
     return this.#weights.length;
   }
 
   get runs(): number {
-    return this.rounds.price.length * this.width;
+    return this.rounds.price.length * this.runsPerRound;
   }
 
   /**
@@ -90,7 +90,7 @@ export class Sample {
    * outlasts down-after-milliseconds. It is estimated from the neighboring duration strata: each stratum
    * counts an extra half round with the mean of each neighbor.
    */
-  hidden(metric: Measure): number {
+  unobservedVariance(metric: Measure): number {
     const count = this.rounds.price.length;
     const means = this.#sums[metric].map((sum) => sum / count);
     const steps = means.map((mean, index) => {
@@ -102,13 +102,13 @@ export class Sample {
 
   /** Adds outcomes, which must form complete rounds in run order. */
   add(outcomes: readonly Outcome[]): void {
-    for (let index = 0; index < outcomes.length; index += this.width)
-      this.#addRound(outcomes.slice(index, index + this.width));
+    for (let index = 0; index < outcomes.length; index += this.runsPerRound)
+      this.#addRound(outcomes.slice(index, index + this.runsPerRound));
   }
 
   #costOf({ withoutWrites, withoutReplicas, lost, isEmptied }: Outcome): number {
-    const { writeMs, isRead } = this.#load;
-    const readDowntimeMs = isRead ? withoutReplicas : 0;
+    const { writeMs, readsFromReplicas } = this.#load;
+    const readDowntimeMs = readsFromReplicas ? withoutReplicas : 0;
     return withoutWrites + readDowntimeMs + lost * writeMs + (isEmptied ? DATA_LOSS_COST_MS : 0);
   }
 
@@ -135,12 +135,12 @@ export class Sample {
         sums[metric] += weight * values[metric];
         this.#sums[metric][index]! += values[metric];
       }
-      if (outcome.isStuck) this.stuck++;
+      if (outcome.isStuck) this.stuckRuns++;
       if (price > (this.worst?.price ?? 0)) this.worst = { run: first + index, price, outcome };
       if (!this.#keepsRunValues) continue;
       this.downtimes.push(outcome.downtime);
       this.failovers.push(outcome.failover);
-      this.losses.push(outcome.lost);
+      this.lostWrites.push(outcome.lost);
     }
     for (const metric of MEASURES) this.rounds[metric].push(sums[metric]);
   }

@@ -67,7 +67,7 @@ function excludedFaultsText(stats: Standings, candidate: Runner): string[] {
 
 /** States the cost of the current configuration, unless that is the recommended variant. */
 function currentCostText(stats: Standings, best: Runner): string[] {
-  const current = stats.runners.find(({ variant }) => variant.isCurrent && variant !== best.variant);
+  const current = stats.candidates.find(({ variant }) => variant.isCurrent && variant !== best.variant);
   if (current === undefined) return [];
   const downtimeMs = stats.yearly(current, 'withoutWrites').value;
   const lost = stats.yearly(current, 'lost').value;
@@ -94,7 +94,7 @@ interface Shortfall {
  * "altogether".
  */
 function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
-  const missed = stats.judgements(candidate).flatMap(({ verdict, observed }, index) => {
+  const missed = stats.requirementResults(candidate).flatMap(({ verdict, observed }, index) => {
     const { text, expectation } = stats.study.requirements[index]!;
     return verdict === 'missed'
       ? [{ text, kind: expectation.kind, limit: limitOf(expectation)!, value: observed!.value }]
@@ -113,7 +113,7 @@ function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
 }
 
 function unmetRequirementsText(stats: Standings): string[] {
-  const shortfalls = stats.runners.map((candidate) => shortfallOf(stats, candidate));
+  const shortfalls = stats.candidates.map((candidate) => shortfallOf(stats, candidate));
   const closest = shortfalls.reduce((a, b) => (b.factor < a.factor ? b : a));
   const by = list(closest.texts);
   if (shortfalls.length === 1) return [`It misses ${by}.`];
@@ -124,9 +124,9 @@ function unmetRequirementsText(stats: Standings): string[] {
 /** The requirement that rules out a cheaper variant. Null if there is none. */
 function decidingRequirement(stats: Standings, best: Runner): string | null {
   const price = stats.yearly(best, 'price').value;
-  const cheaper = stats.runners.filter((candidate) => stats.yearly(candidate, 'price').value < price);
+  const cheaper = stats.candidates.filter((candidate) => stats.yearly(candidate, 'price').value < price);
   for (const candidate of cheaper) {
-    const index = stats.judgements(candidate).findIndex(({ verdict }) => verdict === 'missed');
+    const index = stats.requirementResults(candidate).findIndex(({ verdict }) => verdict === 'missed');
     if (index >= 0) return stats.study.requirements[index]!.text;
   }
   return null;
@@ -146,8 +146,8 @@ interface TippingPoint {
  */
 function nearestTippingPoint(stats: Standings, best: Runner): TippingPoint | null {
   let nearest: TippingPoint | null = null;
-  for (const candidate of stats.runners) {
-    const isEligible = stats.judgements(candidate).every(({ verdict }) => verdict !== 'missed');
+  for (const candidate of stats.candidates) {
+    const isEligible = stats.requirementResults(candidate).every(({ verdict }) => verdict !== 'missed');
     if (candidate === best || !isEligible) continue;
     const totalDifference = stats.difference(candidate, best, 'price').value;
     for (const { name: fault, isApart } of stats.study.faults) {
@@ -217,9 +217,9 @@ function comparisonText(stats: Standings, candidate: Runner, first: Runner): str
 const TOO_EARLY = 'It was stopped before every variant had met every fault: nothing can be said yet.';
 
 export function sentencesOf(stats: Standings, best: Runner | null, end: Answer['end']): Summary {
-  if (!stats.hasSeenAll) return { sentences: [TOO_EARLY], decides: null, turns: null };
+  if (!stats.hasRunAllFaults) return { sentences: [TOO_EARLY], decides: null, turns: null };
   if (best === null) return { sentences: unmetRequirementsText(stats), decides: null, turns: null };
-  const [first, ...others] = stats.runners;
+  const [first, ...others] = stats.candidates;
   const choice = stats.study.isComparison
     ? others.flatMap((candidate) => comparisonText(stats, candidate, first!))
     : [

@@ -48,7 +48,7 @@ export interface Runner {
    * True if the variant gets no more runs: it misses a requirement, is significantly worse than the best, or
    * is equivalent to it.
    */
-  isOut: boolean;
+  isEliminated: boolean;
 }
 
 export function runsOf({ samples }: Runner): number {
@@ -57,27 +57,27 @@ export function runsOf({ samples }: Runner): number {
 
 export class Standings {
   readonly study: Study;
-  readonly trials: readonly Trial[];
-  readonly runners: readonly Runner[];
+  readonly faultCases: readonly Trial[];
+  readonly candidates: readonly Runner[];
 
   constructor(study: Study) {
     this.study = study;
-    this.trials = trialsOf(study.faults);
-    this.runners = study.variants.map((variant) => this.#createCandidate(variant));
+    this.faultCases = trialsOf(study.faults);
+    this.candidates = study.variants.map((variant) => this.#createCandidate(variant));
   }
 
   #createCandidate(variant: Variant): Runner {
     const { isRead } = this.study;
-    const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, isRead };
-    const samples = this.trials.map((faultCase) =>
+    const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, readsFromReplicas: isRead };
+    const samples = this.faultCases.map((faultCase) =>
       isPlayable(faultCase, variant) ? new Sample(faultCase, load, faultCase === DEATH) : null,
     );
-    const rates = this.trials.map((faultCase) => yearlyRate(faultCase, this.study.faults, variant));
-    return { variant, cluster: clusterText(variant.scenario), samples, rates, isOut: false };
+    const rates = this.faultCases.map((faultCase) => yearlyRate(faultCase, this.study.faults, variant));
+    return { variant, cluster: clusterText(variant.scenario), samples, rates, isEliminated: false };
   }
 
   get runs(): number {
-    return this.runners.reduce((sum, candidate) => sum + runsOf(candidate), 0);
+    return this.candidates.reduce((sum, candidate) => sum + runsOf(candidate), 0);
   }
 
   /**
@@ -105,7 +105,7 @@ export class Standings {
 
   /** Upper bound on the yearly number of events that no run has shown. */
   #unobservedBound({ samples, rates }: Runner, isIncluded: (faultCase: Trial) => boolean): number {
-    const bounds = this.trials.flatMap((faultCase, index) => {
+    const bounds = this.faultCases.flatMap((faultCase, index) => {
       const rounds = samples[index]?.rounds.price.length ?? 0;
       const rate = rates[index]!;
       return rounds === 0 || !isIncluded(faultCase)
@@ -116,12 +116,12 @@ export class Standings {
   }
 
   #weightedSamples(candidate: Runner, metric: Measure, isIncluded: (faultCase: Trial) => boolean): Sampled[] {
-    return this.trials.flatMap((faultCase, index) => {
+    return this.faultCases.flatMap((faultCase, index) => {
       const sample = candidate.samples[index];
       const rate = candidate.rates[index]!;
       if (sample == null || rate === 0 || !isIncluded(faultCase)) return [];
       const rounds = sample.rounds[metric].map((each) => rate * each);
-      return [{ rounds, extraVariance: rate ** 2 * sample.hidden(metric) }];
+      return [{ rounds, extraVariance: rate ** 2 * sample.unobservedVariance(metric) }];
     });
   }
 
@@ -142,7 +142,7 @@ export class Standings {
     metric: Measure,
     isIncluded = this.isCompared,
   ): Rounds[] {
-    return this.trials.map((faultCase, index) => {
+    return this.faultCases.map((faultCase, index) => {
       if (!isIncluded(faultCase)) return [];
       const [values, otherValues] = [candidate, other].map(
         ({ samples }) => samples[index]?.rounds[metric] ?? null,
@@ -157,25 +157,25 @@ export class Standings {
     });
   }
 
-  judgements(candidate: Runner): readonly Judgement[] {
+  requirementResults(candidate: Runner): readonly Judgement[] {
     const yearly = (metric: Measure) => this.yearly(candidate, metric);
-    return this.study.requirements.map((requirement) => judge(requirement, this.deaths(candidate), yearly));
+    return this.study.requirements.map((requirement) => judge(requirement, this.crashSample(candidate), yearly));
   }
 
   /** The sample of the permanent master crash. */
-  deaths({ samples }: Runner): Sample | null {
-    return samples[this.trials.indexOf(DEATH)]!;
+  crashSample({ samples }: Runner): Sample | null {
+    return samples[this.faultCases.indexOf(DEATH)]!;
   }
 
   /** True once every variant has run every fault. Yearly figures are meaningless before that. */
-  get hasSeenAll(): boolean {
-    return this.runners.every((candidate) => this.#hasRunsFor(candidate, () => true));
+  get hasRunAllFaults(): boolean {
+    return this.candidates.every((candidate) => this.#hasRunsFor(candidate, () => true));
   }
 
   /** True if every included fault case has a run. A missing fault would make the yearly figures too low. */
   #hasRunsFor({ samples }: Runner, isIncluded: (faultCase: Trial) => boolean): boolean {
     return samples.every(
-      (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.trials[index]!),
+      (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.faultCases[index]!),
     );
   }
 
@@ -183,25 +183,25 @@ export class Standings {
    * The recommended variant: the cheapest that misses no requirement, or the current configuration if it is
    * equivalent. Null if all variants miss a requirement, or some fault has no run yet.
    */
-  get leader(): Runner | null {
-    if (!this.hasSeenAll) return null;
+  get best(): Runner | null {
+    if (!this.hasRunAllFaults) return null;
     const rank = (candidate: Runner) => {
-      const verdicts = this.judgements(candidate).map(({ verdict }) => verdict);
+      const verdicts = this.requirementResults(candidate).map(({ verdict }) => verdict);
       return verdicts.includes('missed') ? 2 : verdicts.includes('open') ? 1 : 0;
     };
-    const ranked = this.runners.map((candidate) => ({ candidate, rank: rank(candidate) }));
+    const ranked = this.candidates.map((candidate) => ({ candidate, rank: rank(candidate) }));
     const bestRank = Math.min(...ranked.map((each) => each.rank));
     if (bestRank === 2) return null;
     const eligible = ranked.filter((each) => each.rank === bestRank).map(({ candidate }) => candidate);
     const cheapest = eligible.reduce((a, b) => (this.#cost(b) < this.#cost(a) ? b : a));
     const current = eligible.find(({ variant }) => variant.isCurrent);
-    return current !== undefined && this.isAlike(current, cheapest) ? current : cheapest;
+    return current !== undefined && this.isEquivalent(current, cheapest) ? current : cheapest;
   }
 
   /**
    * True if the cost estimate is precise enough. This is the stopping rule for a study with a single variant.
    */
-  protected isSharp(candidate: Runner): boolean {
+  protected isPrecise(candidate: Runner): boolean {
     const { value, low, high } = this.yearly(candidate, 'price');
     return high !== null && high - low <= 2 * MAX_RELATIVE_ERROR * value;
   }
@@ -211,7 +211,7 @@ export class Standings {
   }
 
   /** True if `candidate` costs at most negligibly more than `other`, so that more runs would not matter. */
-  protected isAlike(candidate: Runner, other: Runner): boolean {
+  protected isEquivalent(candidate: Runner, other: Runner): boolean {
     const { high } = this.difference(candidate, other, 'price');
     return high !== null && high <= Math.max(NEGLIGIBLE_MS, NEGLIGIBLE_FRACTION * this.#cost(other));
   }

@@ -71,17 +71,17 @@ export interface Place {
 
 export interface NamedVariant {
   readonly name: string;
-  readonly wishes: readonly Wish[];
+  readonly settings: readonly Wish[];
   /** The variant's own deployment. Null: the variant uses the study's deployment. */
-  readonly place: Place | null;
+  readonly source: Place | null;
 }
 
 export interface Question {
   /** The title of the study. Null: generate it from the varied settings. */
   readonly question: string | null;
-  readonly places: readonly Place[];
+  readonly sources: readonly Place[];
   readonly dimensions: readonly Dimension[];
-  readonly named: readonly NamedVariant[];
+  readonly namedVariants: readonly NamedVariant[];
   readonly faults: readonly (Fault | Drill)[] | null;
   readonly require: readonly string[];
   readonly application: Application | null;
@@ -110,8 +110,8 @@ function readNamedVariant(name: string, node: YamlNode, file: string, problems: 
   const settings = entries.filter(([key]) => key !== 'deployment');
   return {
     name,
-    wishes: settings.map(([key, entry]) => readSetting(key, entry, entry.value)),
-    place: deploymentNode === undefined ? null : readSource(deploymentNode, file, problems),
+    settings: settings.map(([key, entry]) => readSetting(key, entry, entry.value)),
+    source: deploymentNode === undefined ? null : readSource(deploymentNode, file, problems),
   };
 }
 
@@ -147,11 +147,11 @@ export function readStudyFile(path: string): Question | null {
   const client = childText(root, 'client');
   const request: Question = {
     question: childText(root, 'question') ?? null,
-    places: itemsOf(child(root, 'deployment')).map((node) => readSource(node, path, problems)),
+    sources: itemsOf(child(root, 'deployment')).map((node) => readSource(node, path, problems)),
     dimensions: entriesOf(child(root, 'vary')).map(([key, entry]) =>
       itemsOf(entry.value).map((value) => readSetting(key, entry, value)),
     ),
-    named: entriesOf(child(root, 'variants')).map(([key, { value }]) =>
+    namedVariants: entriesOf(child(root, 'variants')).map(([key, { value }]) =>
       readNamedVariant(key, value, path, problems),
     ),
     faults: faults === undefined ? null : readFaults(faults, problems),

@@ -50,9 +50,9 @@ export function studyOf(target: string | readonly string[], options: StudyOption
   return planStudy(
     {
       question: fromFile?.question ?? null,
-      places: fromFile?.places ?? paths.map((path) => ({ path, reading: {} })),
+      sources: fromFile?.sources ?? paths.map((path) => ({ path, reading: {} })),
       dimensions: [...(fromFile?.dimensions ?? []), ...dimensions],
-      named: fromFile?.named ?? [],
+      namedVariants: fromFile?.namedVariants ?? [],
       faults: faults ?? fromFile?.faults ?? null,
       require: [...(fromFile?.require ?? []), ...require],
       application: client === undefined ? (fromFile?.application ?? null) : readApplication(client),

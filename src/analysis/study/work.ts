@@ -38,8 +38,8 @@ export function jobOf(fields: Omit<Job, 'key'>, build: string): Job {
 export interface Drawn {
   readonly seed: number;
   readonly forMs: number;
-  readonly victim: Victim;
-  readonly blows: readonly FaultInjection[];
+  readonly target: Victim;
+  readonly injections: readonly FaultInjection[];
 }
 
 export function drawn(scenario: Scenario, faultCase: Trial, seed: number, run: number): Drawn {
@@ -50,8 +50,8 @@ export function drawn(scenario: Scenario, faultCase: Trial, seed: number, run: n
   return {
     seed: runSeed,
     forMs,
-    victim: target,
-    blows: injectionsOf(faultCase, target, forMs, scenario.deployment),
+    target,
+    injections: injectionsOf(faultCase, target, forMs, scenario.deployment),
   };
 }
 
@@ -60,7 +60,7 @@ export function runJob({ key, cluster, fault, seed, first, count }: Job): JobRes
   const faultCase = readOnce<Trial>(fault);
   const outcomes = Array.from({ length: count }, (_, index): Outcome => {
     const run = drawn(scenario, faultCase, seed, first + index);
-    return measureFault(scenario, run.blows, run.seed);
+    return measureFault(scenario, run.injections, run.seed);
   });
   return { key, outcomes };
 }

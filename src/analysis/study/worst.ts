@@ -22,7 +22,7 @@ interface WorstCase {
 /** Considers only the faults that count in the comparison. Null if no run had a cost. */
 function findWorstCase(stats: Standings, { samples }: Runner): WorstCase | null {
   let worst: (WorstCase & { readonly price: number }) | null = null;
-  for (const [index, faultCase] of stats.trials.entries()) {
+  for (const [index, faultCase] of stats.faultCases.entries()) {
     const sampleWorst = samples[index]?.worst ?? null;
     if (sampleWorst !== null && stats.isCompared(faultCase) && sampleWorst.price > (worst?.price ?? 0))
       worst = { faultCase, ...sampleWorst };
@@ -56,7 +56,7 @@ export function worstRun(stats: Standings, candidate: Runner, folder: string | n
   const description = {
     seed: sampled.seed,
     fault: faultCase.name,
-    happened: happenedText(faultCase, sampled.victim, sampled.forMs),
+    happened: happenedText(faultCase, sampled.target, sampled.forMs),
     cost: costText(outcome, stats.study.isRead),
     figures: { withoutWrites, needless, lost, twoMasters, withoutReplicas },
   };
@@ -64,7 +64,7 @@ export function worstRun(stats: Standings, candidate: Runner, folder: string | n
   const name = `worst-${slug(variant.name)}`;
   const file = join(folder, `${name}.yaml`);
   const command = ['sentinelsim', 'run', file, '--seed', String(sampled.seed)].map(quoted).join(' ');
-  const scenario = { ...variant.scenario, ...timelineOf(variant.scenario, sampled.blows, sampled.seed) };
+  const scenario = { ...variant.scenario, ...timelineOf(variant.scenario, sampled.injections, sampled.seed) };
   const text = counterexampleText(
     scenario,
     { kind: 'deployment', path: variant.path, reading: variant.reading },

@@ -9,13 +9,13 @@ import { type Ground, machineName } from './losses.ts';
 export interface Candidate {
   /** The change as an instruction, without a final period. */
   readonly text: string;
-  readonly ground: Ground;
+  readonly topology: Ground;
 }
 
 function tryChange(topology: Ground, text: string, setting: Change): Candidate[] {
   const result = change(topology.deployment, setting);
   if ('refusal' in result) return [];
-  return [{ text, ground: { ...topology, deployment: placed(result.deployment) } }];
+  return [{ text, topology: { ...topology, deployment: placed(result.deployment) } }];
 }
 
 /** A demoted master can replicate from the new master only if it has `masterauth`. */
@@ -84,12 +84,12 @@ function nodeMoves(topology: Ground): Candidate[] {
       .filter((node) => !isAlone(node))
       .map((node) => ({
         text: `Move ${node} to a machine of its own`,
-        ground: withNodeMoved(topology, node, null),
+        topology: withNodeMoved(topology, node, null),
       })),
     ...nodes.flatMap((node) =>
       destinationsFor(node).map(([machine, others]) => ({
         text: `Move ${node} to ${machineName(topology, others)}`,
-        ground: withNodeMoved(topology, node, machine),
+        topology: withNodeMoved(topology, node, machine),
       })),
     ),
   ];

@@ -5,8 +5,8 @@ import { namesOf } from './names.ts';
 
 /** A failure with the summary of its runs. */
 export interface Played {
-  readonly loss: Loss;
-  readonly fate: SurvivalSummary;
+  readonly failure: Loss;
+  readonly summary: SurvivalSummary;
   readonly isMasterLost: boolean;
   /** The reason why writes fail. Null if writes continue or the reason is unknown. */
   readonly why: string | null;
@@ -19,8 +19,8 @@ export interface Line {
   readonly isMasterLost: boolean;
   readonly why: string | null;
   /** Totals over the row's failures, excluding double failures that contain a fatal single failure. */
-  readonly fate: SurvivalSummary;
-  readonly losses: readonly Loss[];
+  readonly summary: SurvivalSummary;
+  readonly failures: readonly Loss[];
 }
 
 /** A survived failure gets a separate row if it loses at least this many writes (five seconds' worth). */
@@ -28,10 +28,10 @@ const MANY_WRITES = 50;
 
 const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
 
-function behaviorKey({ fate, isMasterLost, why }: Played): string {
-  const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = fate;
+function behaviorKey({ summary, isMasterLost, why }: Played): string {
+  const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = summary;
   const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => frequencyOf(each, runs));
-  const losesManyWrites = isSurvived(fate) && lostWrites[1] >= MANY_WRITES;
+  const losesManyWrites = isSurvived(summary) && lostWrites[1] >= MANY_WRITES;
   return [...shares, losesManyWrites, isMasterLost, why].join('/');
 }
 
@@ -61,10 +61,10 @@ function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
  * The sort key of a row. Single failures come before double failures. Total data loss ranks above manual
  * recovery, which ranks above stopped writes.
  */
-function severityKey({ fate, losses, isMasterLost, isSurvived: isRowSurvived }: Line): readonly number[] {
-  const { runs, emptied, inVain, stuck, stopped, replaced } = fate;
-  const minComponents = Math.min(...losses.map(({ parts }) => parts.length));
-  const involvesLinks = losses.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
+function severityKey({ summary, failures, isMasterLost, isSurvived: isRowSurvived }: Line): readonly number[] {
+  const { runs, emptied, inVain, stuck, stopped, replaced } = summary;
+  const minComponents = Math.min(...failures.map(({ parts }) => parts.length));
+  const involvesLinks = failures.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
   const shares = [emptied, stuck, inVain, stopped, replaced].map((each) => each / runs);
   const failedShare = Math.min(1, (emptied + stuck + inVain + stopped) / runs);
   return [
@@ -84,23 +84,23 @@ function bySeverity(one: Line, other: Line): number {
 
 export function linesOf(results: readonly Played[], topology: Ground): Line[] {
   const groups = new Map<string, Played[]>();
-  const fatal = results.filter(({ loss, fate }) => loss.parts.length === 1 && !isSurvived(fate));
+  const fatal = results.filter(({ failure, summary }) => failure.parts.length === 1 && !isSurvived(summary));
   // A double failure that contains a fatal single failure goes into the row of that single failure.
-  const fatalPartOf = ({ loss: { parts, form } }: Played) =>
-    fatal.find(({ loss }) => loss.form === form && parts.includes(loss.parts[0]!));
+  const fatalPartOf = ({ failure: { parts, form } }: Played) =>
+    fatal.find(({ failure }) => failure.form === form && parts.includes(failure.parts[0]!));
   for (const each of results) {
     const behavior = behaviorKey(fatalPartOf(each) ?? each);
     groups.set(behavior, [...(groups.get(behavior) ?? []), each]);
   }
-  const allFailures = results.map(({ loss }) => loss);
+  const allFailures = results.map(({ failure }) => failure);
   return [...groups.values()]
     .map((members): Line => {
       const { isMasterLost, why } = members[0]!;
       const counted = members.filter((each) => (fatalPartOf(each) ?? each) === each);
-      const summary = sumSummaries(counted.map((each) => each.fate));
-      const failures = members.map(({ loss }) => loss);
+      const summary = sumSummaries(counted.map((each) => each.summary));
+      const failures = members.map(({ failure }) => failure);
       const what = namesOf(failures, allFailures, topology);
-      return { what, isSurvived: isSurvived(summary), isMasterLost, why, fate: summary, losses: failures };
+      return { what, isSurvived: isSurvived(summary), isMasterLost, why, summary, failures };
     })
     .sort(bySeverity);
 }

@@ -35,7 +35,7 @@ export interface Ground {
   /** The deployment, with exactly one host group (`boxes`) per machine. */
   readonly deployment: Deployment;
   /** The user's names for the host groups, keyed by their sorted node names. */
-  readonly names: ReadonlyMap<string, string>;
+  readonly hostGroupNames: ReadonlyMap<string, string>;
   /** Host groups that contain other host groups, such as racks or data centers. */
   readonly sites: readonly Machine[];
 }
@@ -74,7 +74,7 @@ function buildTopology(deployment: Deployment): Ground {
   const machines = new Map(boxes.filter(([, nodes]) => !isSite(nodes)));
   return {
     deployment: placed({ ...deployment, boxes: machines }),
-    names: new Map(boxes.map(([name, nodes]) => [nodeSetKey(nodes), name])),
+    hostGroupNames: new Map(boxes.map(([name, nodes]) => [nodeSetKey(nodes), name])),
     sites: boxes.flatMap(([, nodes]) => (isSite(nodes) ? [nodes] : [])),
   };
 }
@@ -85,8 +85,8 @@ function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
   );
 }
 
-export function machineName({ names }: Ground, nodes: Machine): string {
-  return names.get(nodeSetKey(nodes)) ?? `the machine of ${nodes[0]}`;
+export function machineName({ hostGroupNames }: Ground, nodes: Machine): string {
+  return hostGroupNames.get(nodeSetKey(nodes)) ?? `the machine of ${nodes[0]}`;
 }
 
 function componentsOf(topology: Ground): Part[] {

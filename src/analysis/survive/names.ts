@@ -14,10 +14,10 @@ interface RoleName {
 /** A user-defined host group may be a machine, a rack or more, so reports call it a "box". */
 const HOST_NOUNS = { told: ['box', 'boxes'], assumed: ['machine', 'machines'] } as const;
 
-function roleOf({ kind, ends, name }: Part, { deployment, names }: Ground): RoleName {
+function roleOf({ kind, ends, name }: Part, { deployment, hostGroupNames }: Ground): RoleName {
   const master = firstMaster(deployment);
   const hasMaster = ends.some((nodes) => nodes.includes(master));
-  const [host, hosts] = HOST_NOUNS[names.size > 0 ? 'told' : 'assumed'];
+  const [host, hosts] = HOST_NOUNS[hostGroupNames.size > 0 ? 'told' : 'assumed'];
   if (kind === 'site') return { one: name, two: name };
   if (kind === 'link')
     return hasMaster

@@ -19,11 +19,11 @@ const DATA_BYTES = 100_000_000;
 export interface Task {
   /** The scenario, serialized by {@link serializeScenario}. */
   readonly cluster: string;
-  readonly blow: FaultInjection;
+  readonly injection: FaultInjection;
   readonly seed: number;
   readonly runs: number;
   /** Stop after the first run that is not survived. */
-  readonly isHasty: boolean;
+  readonly stopsEarly: boolean;
 }
 
 /**
@@ -58,10 +58,10 @@ export function sceneText(scenario: Scenario): string {
 /** Creates the task handler of a `survive` worker process (`src/ui/cli/worker.ts`). */
 export const playing =
   () =>
-  ({ cluster, blow, seed, runs, isHasty }: Task): Outcome[] => {
+  ({ cluster, injection, seed, runs, stopsEarly }: Task): Outcome[] => {
     const scenario = readOnce<Scenario>(cluster);
     const outcomes: Outcome[] = [];
-    while (outcomes.length < runs && !(isHasty && outcomes.some((each) => !isSurvivedIn(each))))
-      outcomes.push(measureFault(scenario, [blow], seed + outcomes.length));
+    while (outcomes.length < runs && !(stopsEarly && outcomes.some((each) => !isSurvivedIn(each))))
+      outcomes.push(measureFault(scenario, [injection], seed + outcomes.length));
     return outcomes;
   };

@@ -11,7 +11,7 @@ import type { Loss } from './losses.ts';
 export interface Survivors {
   readonly isMasterLost: boolean;
   /** True if enough surviving Sentinels can reach each other to perform a failover. */
-  readonly canReplace: boolean;
+  readonly canFailOver: boolean;
   /** The reason why writes must fail. Null if the node counts do not explain an outage. */
   readonly why: string | null;
 }
@@ -58,5 +58,5 @@ export function remainsOf({ parts }: Loss, deployment: Deployment): Survivors {
       ? `too few replicas are left for min-replicas-to-write ${list([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}`
       : null;
   };
-  return { isMasterLost, canReplace: canFailOver, why: why() };
+  return { isMasterLost, canFailOver, why: why() };
 }

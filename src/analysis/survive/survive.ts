@@ -36,7 +36,7 @@ export interface BetterChange extends Scores {
 }
 
 export interface Survival extends Scores {
-  readonly ground: Ground;
+  readonly topology: Ground;
   /** Runs per failure, with consecutive seeds starting at `seed`. */
   readonly runs: number;
   readonly seed: number;
@@ -47,13 +47,13 @@ export interface Survival extends Scores {
    * True if a server uses RDB without AOF, so that it restarts with its last snapshot. Runs are too short to
    * reach a save point.
    */
-  readonly hasDumps: boolean;
+  readonly hasRdbOnlyServer: boolean;
 }
 
 function scoresOf(results: readonly Played[]): Scores {
   const score = (size: number): Score => {
-    const matching = results.filter(({ loss }) => loss.parts.length === size);
-    return { survived: matching.filter(({ fate }) => isSurvived(fate)).length, all: matching.length };
+    const matching = results.filter(({ failure }) => failure.parts.length === size);
+    return { survived: matching.filter(({ summary }) => isSurvived(summary)).length, all: matching.length };
   };
   return { one: score(1), two: score(2) };
 }
@@ -74,7 +74,7 @@ async function findBestChange(
   { runs: maxRuns, stop }: Extent,
 ): Promise<BetterChange | null> {
   const evaluate = async (candidateTopology: Ground, failures: readonly Loss[], runsPerFailure: number) =>
-    scoresOf(await runner.play(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
+    scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
   const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
   const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
   const runs = survivesAll(await evaluate(topology, lossesOf(topology), reducedRuns)) ? maxRuns : reducedRuns;
@@ -87,13 +87,13 @@ async function findBestChange(
   for (const changesOf of CHANGES) {
     const promising: { readonly candidate: Candidate; readonly scores: Scores }[] = [];
     for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
-      const scores = await screen(candidate.ground);
+      const scores = await screen(candidate.topology);
       if (stop.aborted) return null;
       if (compareScores(scores, before) < 0) promising.push({ candidate, scores });
     }
     promising.sort((a, b) => compareScores(a.scores, b.scores));
     for (const { candidate } of promising.slice(0, MAX_FULLY_EVALUATED)) {
-      const scores = await evaluate(candidate.ground, lossesOf(candidate.ground), runs);
+      const scores = await evaluate(candidate.topology, lossesOf(candidate.topology), runs);
       if (stop.aborted) return null;
       if (compareScores(scores, current) < 0)
         return { text: candidate.text, ...scores, before: current, runs };
@@ -124,9 +124,9 @@ function findNoFailoverReason(failure: Loss, base: Scenario, seed: number): NoFa
  * Describes a permanent blocker that prevents failover for every seed, with its fix. Null if there is none.
  */
 function describePermanentBlocker(results: readonly Played[], base: Scenario, seed: number): string | null {
-  const crash = results.find(({ loss, isMasterLost }) => isMasterLost && loss.parts.length === 1);
-  if (crash === undefined || crash.fate.stopped < crash.fate.runs) return null;
-  const blocker = findNoFailoverReason(crash.loss, base, seed)?.lasting ?? null;
+  const crash = results.find(({ failure, isMasterLost }) => isMasterLost && failure.parts.length === 1);
+  if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
+  const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
   return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.mend}`;
 }
 
@@ -142,11 +142,11 @@ function describeAuthLockout(deployment: Deployment): string | null {
 
 /** Adds a reason to a row that has none, from the `masterauth` settings or by explaining one run. */
 function withReason(row: Line, base: Scenario, seed: number): Line {
-  const { why, fate, losses, isMasterLost } = row;
-  if (why === null && fate.stuck > 0 && isMasterLost)
+  const { why, summary, failures, isMasterLost } = row;
+  if (why === null && summary.stuck > 0 && isMasterLost)
     return { ...row, why: describeAuthLockout(base.deployment) };
-  if (why !== null || fate.stopped === 0 || !isMasterLost) return row;
-  const reason = findNoFailoverReason(losses[0]!, base, seed);
+  if (why !== null || summary.stopped === 0 || !isMasterLost) return row;
+  const reason = findNoFailoverReason(failures[0]!, base, seed);
   return reason === null ? row : { ...row, why: `with seed ${seed}: ${reason.because}` };
 }
 
@@ -161,21 +161,21 @@ export async function survive({ scenario }: PreparedRun, options: Extent): Promi
 async function survivalOf(topology: Ground, scenario: Scenario, options: Extent): Promise<Survival> {
   const runner = new Trials(scenario, options);
   const { seed, runs } = options;
-  const results = await runner.play(topology, lossesOf(topology), { runs, isHasty: false });
+  const results = await runner.run(topology, lossesOf(topology), { runs, isHasty: false });
   const scores = scoresOf(results);
   const base = sceneOf(topology, scenario);
   const { deployment } = topology;
   const blocker = describePermanentBlocker(results, base, seed);
   const withBlocker = results.map((each) =>
-    blocker !== null && each.isMasterLost && each.fate.stopped > 0 ? { ...each, why: blocker } : each,
+    blocker !== null && each.isMasterLost && each.summary.stopped > 0 ? { ...each, why: blocker } : each,
   );
   return {
-    ground: topology,
+    topology,
     runs,
     seed,
     ...scores,
     lines: linesOf(withBlocker, topology).map((row) => withReason(row, base, seed)),
     change: await findBestChange(topology, runner, options),
-    hasDumps: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
+    hasRdbOnlyServer: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
   };
 }

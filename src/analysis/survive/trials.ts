@@ -56,7 +56,7 @@ export class Trials {
     this.#options = options;
   }
 
-  async play(topology: Ground, failures: readonly Loss[], limits: RunLimits): Promise<Played[]> {
+  async run(topology: Ground, failures: readonly Loss[], limits: RunLimits): Promise<Played[]> {
     const { deployment } = topology;
     const injections = failures.map((failure) => JSON.stringify(blowOf(failure, deployment)));
     const cache = await this.#fillCache(
@@ -68,10 +68,10 @@ export class Trials {
       const outcomes = cache.get(injections[index]!)?.slice(0, limits.runs);
       // The analysis was interrupted before this failure ran.
       if (outcomes === undefined) return [];
-      const { isMasterLost, canReplace, why } = remainsOf(failure, deployment);
-      const summary = fateOf(outcomes, canReplace);
+      const { isMasterLost, canFailOver, why } = remainsOf(failure, deployment);
+      const summary = fateOf(outcomes, canFailOver);
       return [
-        { loss: failure, fate: summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) },
+        { failure, summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) },
       ];
     });
   }
@@ -93,7 +93,7 @@ export class Trials {
     });
     const tasks = uncached.map((injection): Task => {
       const { length } = cached(injection);
-      return { cluster, blow: JSON.parse(injection), seed: seed + length, runs: runs - length, isHasty };
+      return { cluster, injection: JSON.parse(injection), seed: seed + length, runs: runs - length, stopsEarly: isHasty };
     });
     let index = 0;
     for await (const outcomes of workers.results(tasks, stop)) {

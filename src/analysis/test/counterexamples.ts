@@ -11,13 +11,13 @@ import type { Counterexample } from './work.ts';
 
 export interface SavedCounterexample {
   readonly finding: Finding;
-  readonly found: Counterexample;
+  readonly counterexample: Counterexample;
   /** Null if no faults were added: the tested scenario is then the counterexample itself. */
   readonly file: string | null;
   /** The command line that reproduces the violation. */
-  readonly again: readonly string[];
+  readonly replayArgs: readonly string[];
   /** The command line that explains all causes. */
-  readonly explain: readonly string[];
+  readonly explainArgs: readonly string[];
 }
 
 /** Checks that a scenario's `expect` entry can express, so that `sentinelsim run` evaluates them too. */
@@ -26,15 +26,15 @@ const EXPECTATION_BY_CHECK: Readonly<Record<string, string>> = {
   'takes-over': '{ failover: true }',
 };
 
-function expectationOf({ law, verdict }: Finding): readonly string[] {
+function expectationOf({ check, verdict }: Finding): readonly string[] {
   const yaml =
-    verdict === 'falsified' ? (law.requirement?.yaml ?? EXPECTATION_BY_CHECK[law.name]) : undefined;
+    verdict === 'falsified' ? (check.requirement?.yaml ?? EXPECTATION_BY_CHECK[check.name]) : undefined;
   return yaml === undefined ? [] : [yaml];
 }
 
 function replayArgsOf(file: string, finding: Finding, seed: number): readonly string[] {
   const trailingArgs = ['--seed', String(seed)];
-  const { property } = finding.law;
+  const { property } = finding.check;
   if (property === null || expectationOf(finding).length > 0)
     return ['sentinelsim', 'run', file, ...trailingArgs];
   return [
@@ -42,7 +42,7 @@ function replayArgsOf(file: string, finding: Finding, seed: number): readonly st
     'test',
     file,
     '--property',
-    finding.law.name,
+    finding.check.name,
     '--faults',
     'none',
     '--runs',
@@ -57,12 +57,12 @@ function replayArgsOf(file: string, finding: Finding, seed: number): readonly st
  */
 function targetReplayArgsOf(
   { path, reading = {} }: PreparedRun,
-  { law }: Finding,
+  { check }: Finding,
   seed: number,
 ): readonly string[] {
   const trailingArgs = [...readingWords(reading), '--seed', String(seed)];
-  if (law.property === null && law.requirement === null) return ['sentinelsim', 'run', path, ...trailingArgs];
-  const checkArgs = law.requirement === null ? ['--property', law.name] : ['--require', law.name];
+  if (check.property === null && check.requirement === null) return ['sentinelsim', 'run', path, ...trailingArgs];
+  const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
 
@@ -91,7 +91,7 @@ export function saveCounterexamples(
     const counterexample = finding.counterexample;
     if (counterexample === null) return [];
     const existing = space.kind === 'single' ? savedBySeed.get(counterexample.seed) : undefined;
-    if (existing !== undefined) return [{ ...existing, finding, found: counterexample }];
+    if (existing !== undefined) return [{ ...existing, finding, counterexample }];
     const explainArgsOf = (file: string) => [
       'sentinelsim',
       'explain',
@@ -103,10 +103,10 @@ export function saveCounterexamples(
       return [
         {
           finding,
-          found: counterexample,
+          counterexample,
           file: null,
-          again: targetReplayArgsOf(space.base, finding, counterexample.seed),
-          explain: [...explainArgsOf(space.base.path), ...readingWords(space.base.reading ?? {})],
+          replayArgs: targetReplayArgsOf(space.base, finding, counterexample.seed),
+          explainArgs: [...explainArgsOf(space.base.path), ...readingWords(space.base.reading ?? {})],
         },
       ];
     }
@@ -117,8 +117,8 @@ export function saveCounterexamples(
       name,
       about:
         counterexample.violation === null
-          ? `the worst run for "${finding.law.statement}"`
-          : `breaks ${finding.law.name}: ${counterexample.violation}`,
+          ? `the worst run for "${finding.check.statement}"`
+          : `breaks ${finding.check.name}: ${counterexample.violation}`,
       expect: expectationOf(finding),
       head: [replayArgs.map(quoted).join(' ')],
     });
@@ -127,10 +127,10 @@ export function saveCounterexamples(
     writeFileSync(file, text);
     const saved: SavedCounterexample = {
       finding,
-      found: counterexample,
+      counterexample,
       file,
-      again: replayArgs,
-      explain: explainArgsOf(file),
+      replayArgs,
+      explainArgs: explainArgsOf(file),
     };
     savedBySeed.set(counterexample.seed, saved);
     return [saved];
@@ -141,8 +141,8 @@ export function saveCounterexamples(
  * A file name that is unique within this search. Two requirements can have the same slug if they differ only
  * in punctuation.
  */
-function uniqueFileName({ law, verdict }: Finding, taken: Set<string>): string {
-  const baseName = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(law.name)}`;
+function uniqueFileName({ check, verdict }: Finding, taken: Set<string>): string {
+  const baseName = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(check.name)}`;
   let name = baseName;
   for (let number = 2; taken.has(name); number++) name = `${baseName}-${number}`;
   taken.add(name);

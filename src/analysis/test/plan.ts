@@ -64,9 +64,9 @@ export interface Law {
 /** The checks of a plan, in this order: built-in checks, properties, requirements. */
 export function lawsOf({ questions, properties, requirements }: SearchPlan): Law[] {
   return [
-    ...QUESTIONS.filter(({ name }) => questions.includes(name)).map(({ name, promise }) => ({
+    ...QUESTIONS.filter(({ name }) => questions.includes(name)).map(({ name, statement }) => ({
       name,
-      statement: promise,
+      statement,
       property: null,
       requirement: null,
     })),

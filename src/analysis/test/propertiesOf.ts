@@ -41,10 +41,10 @@ export function propertiesOf(path: string, limits: readonly string[] = []): Depl
     }),
   });
   return [
-    ...QUESTIONS.filter(({ isPromise }) => isPromise).map(({ name, promise }) =>
+    ...QUESTIONS.filter(({ canFail }) => canFail).map(({ name, statement }) =>
       propertyOf(
         name,
-        promise,
+        statement,
         ({ prepared, seed }) =>
           answers(simulate(prepared, seed).document, prepared.scenario, [name])[0]!.violation,
       ),

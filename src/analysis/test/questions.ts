@@ -24,10 +24,10 @@ interface RunFacts {
 export interface Question {
   readonly name: string;
   /** The expected behavior, in one phrase. */
-  readonly promise: string;
+  readonly statement: string;
   /** True for a pass/fail check, false for a check that only measures a value. */
-  readonly isPromise: boolean;
-  judge(facts: RunFacts): PropertyVerdict;
+  readonly canFail: boolean;
+  evaluate(facts: RunFacts): PropertyVerdict;
 }
 
 const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
@@ -149,38 +149,38 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
 export const QUESTIONS: readonly Question[] = [
   {
     name: 'takes-over',
-    promise: 'another server takes over, or it heals',
-    isPromise: true,
-    judge: checkFailover,
+    statement: 'another server takes over, or it heals',
+    canFail: true,
+    evaluate: checkFailover,
   },
   {
     name: 'writes-go-on',
-    promise: 'writes go on with any one node down',
-    isPromise: true,
-    judge: checkWritesContinue,
+    statement: 'writes go on with any one node down',
+    canFail: true,
+    evaluate: checkWritesContinue,
   },
   {
     name: 'comes-back',
-    promise: 'one master has all replicas again, by itself',
-    isPromise: true,
-    judge: checkRecovery,
+    statement: 'one master has all replicas again, by itself',
+    canFail: true,
+    evaluate: checkRecovery,
   },
   {
     name: 'lost-writes',
-    promise: 'acknowledged writes are kept',
-    isPromise: false,
-    judge: measureLostWrites,
+    statement: 'acknowledged writes are kept',
+    canFail: false,
+    evaluate: measureLostWrites,
   },
   {
     name: 'second-master',
-    promise: 'never do two masters take writes',
-    isPromise: false,
-    judge: ({ run }) => ({ violation: null, witnessed: true, value: twoMastersMs(run) }),
+    statement: 'never do two masters take writes',
+    canFail: false,
+    evaluate: ({ run }) => ({ violation: null, witnessed: true, value: twoMastersMs(run) }),
   },
 ];
 
 /** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
 export function answers(run: RunDocument, scenario: Scenario, names: readonly string[]): PropertyVerdict[] {
   const facts = collectFacts(run, scenario);
-  return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ judge }) => judge(facts));
+  return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ evaluate }) => evaluate(facts));
 }

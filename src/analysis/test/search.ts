@@ -10,11 +10,11 @@ import { type LawTally, type Ranked, Tallies } from './tally.ts';
 import { type Counterexample, performer, type SearchTask } from './work.ts';
 
 export interface Finding {
-  readonly law: Law;
+  readonly check: Law;
   readonly verdict: 'held' | 'falsified' | 'not tested';
   readonly tally: LawTally;
   /** The value at the required percentile. Null unless the check is a percentile requirement. */
-  readonly ranked: Ranked | null;
+  readonly atPercentile: Ranked | null;
   /** The median of the measured values. Null if the check measured nothing. */
   readonly median: Ranked | null;
   readonly worst: Ranked | null;
@@ -45,7 +45,7 @@ export interface Extent {
   readonly processes: number | null;
   /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
-  readonly judgeLaws: JudgeLaws;
+  readonly evaluateProperties: JudgeLaws;
   /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
@@ -67,8 +67,8 @@ function* simulationTasks({ runs, timeMs }: Extent): Generator<SearchTask> {
  * The task that shrinks the violating run with the fewest faults, or the run with the worst value. Empty if
  * there is nothing to shrink.
  */
-function shrinkTasks({ law, verdict, tally, worst }: CheckResult, checkIndex: number, tallies: Tallies) {
-  const { requirement } = law;
+function shrinkTasks({ check, verdict, tally, worst }: CheckResult, checkIndex: number, tallies: Tallies) {
+  const { requirement } = check;
   const task = (index: number | undefined | null, minValue: number | null = null) =>
     index == null ? [] : [{ do: 'shrink' as const, index, checkIndex, minValue, tries: MAX_SHRINK_ATTEMPTS }];
   if (tally.smallest !== null) return task(tally.smallest.index);
@@ -88,8 +88,8 @@ function checkResultOf(check: Law, tallies: Tallies, checkIndex: number): CheckR
   const limit = check.requirement === null ? null : limitOf(check.requirement.expectation);
   const exceeds = ranked !== null && limit !== null && ranked.value > limit;
   if (tally.violations > 0 || exceeds)
-    return { law: check, tally, ranked, ...measured, verdict: 'falsified' };
-  return { law: check, tally, ranked, ...measured, verdict: tally.witnesses === 0 ? 'not tested' : 'held' };
+    return { check, tally, atPercentile: ranked, ...measured, verdict: 'falsified' };
+  return { check, tally, atPercentile: ranked, ...measured, verdict: tally.witnesses === 0 ? 'not tested' : 'held' };
 }
 
 /**
@@ -97,26 +97,26 @@ function checkResultOf(check: Law, tallies: Tallies, checkIndex: number): CheckR
  * the number of runs.
  */
 export async function search(plan: SearchPlan, options: Extent, stop: AbortSignal): Promise<Search> {
-  const { judgeLaws, worker, processes, progress } = options;
-  const workers = new Workers(performer(plan, judgeLaws), { name: 'test', data: plan }, worker, processes);
+  const { evaluateProperties, worker, processes, progress } = options;
+  const workers = new Workers(performer(plan, evaluateProperties), { name: 'test', data: plan }, worker, processes);
   try {
     const checks = lawsOf(plan);
     const tallies = new Tallies(checks.length);
     const startedAt = performance.now();
     for await (const result of workers.results(simulationTasks(options), stop)) {
       if ('outcome' in result) tallies.add(result.outcome);
-      progress(tallies.runs, tallies.broken === 0 ? '' : `${tallies.broken} falsified`);
+      progress(tallies.runs, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} falsified`);
     }
     const runsEndedAt = performance.now();
     const verdicts = checks.map((check, checkIndex) => checkResultOf(check, tallies, checkIndex));
     const tasks = verdicts.flatMap((verdict, checkIndex) => shrinkTasks(verdict, checkIndex, tallies));
     const counterexamples = new Map<number, Counterexample>();
     for await (const result of workers.results(tasks, stop)) {
-      if ('found' in result) counterexamples.set(result.found.law, result.found);
+      if ('found' in result) counterexamples.set(result.found.checkIndex, result.found);
       progress(tallies.runs, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
     }
     for (const task of tasks.filter(({ checkIndex }) => !counterexamples.has(checkIndex))) {
-      const result = workers.here({ ...task, tries: 0 });
+      const result = workers.runInProcess({ ...task, tries: 0 });
       if ('found' in result) counterexamples.set(task.checkIndex, result.found);
     }
     return {

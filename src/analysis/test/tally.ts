@@ -93,7 +93,7 @@ export class Tallies {
   }
 
   /** Number of checks with at least one violation. */
-  get broken(): number {
+  get violatedChecks(): number {
     return this.#tallies.filter(({ violations }) => violations > 0).length;
   }
 

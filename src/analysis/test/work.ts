@@ -26,7 +26,7 @@ export type SearchTask =
     };
 
 export interface Counterexample {
-  readonly law: number;
+  readonly checkIndex: number;
   /** The index of the run that was shrunk. */
   readonly index: number;
   readonly seed: number;
@@ -129,7 +129,7 @@ function shrink(
   };
   const toCounterexample = (run: ArbitraryRun, shrinks: number | null): Counterexample => {
     const { prepared, seed } = run;
-    return { law: checkIndex, index, shrinks, violation: verdictOn(run).violation, seed, prepared };
+    return { checkIndex, index, shrinks, violation: verdictOn(run).violation, seed, prepared };
   };
   if (tries === 0 || plan.space.kind === 'single')
     return toCounterexample(

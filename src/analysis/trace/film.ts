@@ -70,9 +70,9 @@ export function filmOf(prepared: PreparedRun, seed: number): Trace {
   const log = new ExchangeLog(simulation.zeroUs - LEAD_MS * 1000);
   simulation.cluster.world.traffic = log;
   simulation.runTo(-LEAD_MS * 1000);
-  recorder.shoot();
+  recorder.sample();
   const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
-  const sample = () => recorder.shoot();
+  const sample = () => recorder.sample();
   for (let us = intervalUs - LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
     simulation.at(us, sample);
   let hasNewEvent = false;
@@ -82,11 +82,11 @@ export function filmOf(prepared: PreparedRun, seed: number): Trace {
   simulation.bus.on('announce', onEvent);
   simulation.bus.on('acted', onEvent);
   while (simulation.step()) {
-    if (hasNewEvent) recorder.shoot();
+    if (hasNewEvent) recorder.sample();
     hasNewEvent = false;
   }
-  recorder.shoot();
-  const { servers, sentinels, clients } = recorder.end();
+  recorder.sample();
+  const { servers, sentinels, clients } = recorder.finish();
   const names = simulation.cluster.world.state.processes.map(({ name }) => name);
   const nameOf = (host: string, port: number, from: string) =>
     nodeAt(simulation.cluster, { host, port }, from) ?? host;
@@ -115,7 +115,7 @@ class SnapshotRecorder {
     for (const { name } of clients) if (simulation.cluster.processByName.has(name)) this.#clients[name] = [];
   }
 
-  shoot(): void {
+  sample(): void {
     const { cluster, zeroUs, nowUs } = this.#simulation;
     const t = toMs(nowUs);
     for (const [name, track] of Object.entries(this.#servers))
@@ -142,7 +142,7 @@ class SnapshotRecorder {
     else this.#silenceStarts.set(history, since);
   }
 
-  end(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
+  finish(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
     const t = toMs(this.#simulation.nowUs);
     for (const histories of Object.values(this.#sentinels))
       for (const history of Object.values(histories)) this.#trackSilence(history, null, t);

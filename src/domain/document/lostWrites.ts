@@ -14,7 +14,7 @@ export interface History {
   readonly actions: readonly RunAction[];
   readonly zeroUs: number;
   /** Returns the name of the node at an `address:port` that the client recorded. */
-  nodeNoted(endpoint: string, client: string): string | undefined;
+  nodeAtEndpoint(endpoint: string, client: string): string | undefined;
   /** True if a server evicted the key to stay below its `maxmemory`. */
   isEvicted(key: string): boolean;
   readonly servers: readonly string[];
@@ -43,7 +43,7 @@ export function eachLostWrite(
     const key = writeKey(name, ackedSequences[i]!);
     if (isKept(key)) continue;
     const t = toMs(ackedAtUs[i]! - context.zeroUs);
-    const by = context.nodeNoted(ackedBy[i]!, name) ?? '';
+    const by = context.nodeAtEndpoint(ackedBy[i]!, name) ?? '';
     lost.push({ t, by, reason: context.isEvicted(key) ? 'evicted' : lossReason(t, by, context) });
   }
   return lost;

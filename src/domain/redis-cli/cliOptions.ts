@@ -13,7 +13,7 @@ export interface CliOptions {
   user: string | null;
   password: string | null;
   /** True if the password was given on the command line. */
-  isPasswordShown: boolean;
+  hasPasswordArg: boolean;
   warnsOfPassword: boolean;
   database: number;
   /** `-r`: how often to send the command; -1 means forever. */
@@ -24,7 +24,7 @@ export interface CliOptions {
   /** `-x`: read the last argument from stdin. */
   lastFromInput: boolean;
   failsOnError: boolean;
-  tool: Tool | null;
+  mode: Tool | null;
   pattern: string | null;
   file: string | null;
 }
@@ -44,7 +44,7 @@ const parseSecondsToUs = (text: string) => Math.round((Number.parseFloat(text) |
 
 function setPassword(options: CliOptions, text: string): void {
   options.password = text;
-  options.isPasswordShown = true;
+  options.hasPasswordArg = true;
 }
 
 const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string) => void>> = {
@@ -73,7 +73,7 @@ const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string
     options.pattern = value;
   },
   '--rdb': (options, value) => {
-    options.tool = 'rdb';
+    options.mode = 'rdb';
     options.file = value;
   },
   // Accepted but ignored: these options have no visible effect in the simulation.
@@ -84,7 +84,7 @@ const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string
 };
 
 const setMode = (name: Tool) => (options: CliOptions) => {
-  options.tool = name;
+  options.mode = name;
 };
 const setFormat = (name: Format) => (options: CliOptions) => {
   options.format = name;
@@ -144,7 +144,7 @@ function defaultOptions(password: string | undefined): CliOptions {
     port: REDIS_PORT,
     user: null,
     password: password ?? null,
-    isPasswordShown: false,
+    hasPasswordArg: false,
     warnsOfPassword: true,
     database: 0,
     repeat: 1,
@@ -152,7 +152,7 @@ function defaultOptions(password: string | undefined): CliOptions {
     format: null,
     lastFromInput: false,
     failsOnError: false,
-    tool: null,
+    mode: null,
     pattern: null,
     file: null,
   };
@@ -168,7 +168,7 @@ export function parseCli(args: readonly string[], password: string | undefined):
     const applyFlag = lookUp(FLAG_OPTIONS, arg);
     const applyValue = value === undefined ? undefined : lookUp(VALUE_OPTIONS, arg);
     // `-h` as the last argument means help, not host.
-    if (arg === '-h' && value === undefined) options.tool = 'help';
+    if (arg === '-h' && value === undefined) options.mode = 'help';
     else if (applyFlag !== undefined) applyFlag(options);
     else if (UNSIMULATED_OPTIONS.has(arg)) return { unsimulated: arg };
     else if (applyValue === undefined)

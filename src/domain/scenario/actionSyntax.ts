@@ -83,7 +83,7 @@ const textOf = (value: YamlNode) => (value.kind === 'scalar' ? value.text : '');
 function cliProblem(args: readonly string[]): string | null {
   const parsed = parseCli(args, undefined);
   if ('problem' in parsed) return parsed.problem;
-  const option = 'unsimulated' in parsed ? parsed.unsimulated : parsed.options.tool;
+  const option = 'unsimulated' in parsed ? parsed.unsimulated : parsed.options.mode;
   return option === null
     ? null
     : `redis-cli ${option.startsWith('-') ? option : `--${option}`} is not simulated here`;

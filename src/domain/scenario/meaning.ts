@@ -11,11 +11,11 @@ interface ActionTexts {
    */
   readonly when?: string;
   /** Describes what happens to the target nodes. */
-  readonly happens: string;
+  readonly description: string;
   /** A label of at most 7 characters. */
   readonly brief: string;
   /** A plain verb phrase that follows a node name and mentions no signals, such as `crashes`. */
-  readonly plainly?: string;
+  readonly plainText?: string;
   /** Whether the action stops the process from running or lets it run again. */
   readonly life?: 'ends' | 'begins';
 }

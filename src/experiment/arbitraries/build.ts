@@ -71,7 +71,7 @@ export function build(kind: FaultKind, draft: Draft, deployment: Deployment): Ti
   const targets = placesOf(deployment);
   const forUs = draft.forMs * MS_US;
   const node = pickNodeOrRole(targets, draft);
-  const groups: readonly [Target, Target] = [at(targets.places, draft.node), at(targets.places, draft.other)];
+  const groups: readonly [Target, Target] = [at(targets.nodesAndGroups, draft.node), at(targets.nodesAndGroups, draft.other)];
   const singleEntry = (action: Action) => [entry(draft.atMs, action)];
   switch (kind) {
     case 'kill-master':

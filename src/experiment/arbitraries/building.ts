@@ -11,7 +11,7 @@ export interface Places {
   readonly nodes: readonly string[];
   readonly boxes: Deployment['boxes'];
   /** Every node and every host group. */
-  readonly places: readonly Target[];
+  readonly nodesAndGroups: readonly Target[];
 }
 
 export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
@@ -19,7 +19,7 @@ export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
   const sentinelNames = sentinels.map(({ name }) => name);
   const nodes = [...servers, ...sentinelNames];
   const nodesAndGroups = [...nodes, ...boxes.keys()].map((name) => [name]);
-  return { servers, sentinels: sentinelNames, nodes, boxes, places: nodesAndGroups };
+  return { servers, sentinels: sentinelNames, nodes, boxes, nodesAndGroups };
 }
 
 export function entry(atMs: number, verb: Action): TimelineEntry {

@@ -111,7 +111,7 @@ function rollingUpgrade(
  */
 function repairActions(target: Target, timeline: readonly TimelineEntry[]): Action[] {
   const neededRepairs = new Set(
-    timeline.flatMap(({ verb }) => ACTION_DESCRIPTIONS[verb.do].means.map(({ endedBy }) => endedBy)),
+    timeline.flatMap(({ verb }) => ACTION_DESCRIPTIONS[verb.do].meanings.map(({ endedBy }) => endedBy)),
   );
   const repairs: Action[] = [
     { do: 'heal', groups: null },

@@ -23,7 +23,7 @@ export interface Act {
   readonly args: readonly string[];
   /** The node on which redis-cli ran. Null if the command did not run on a node. */
   readonly from: string | null;
-  readonly answer: Answer;
+  readonly result: Answer;
   readonly isCondition: boolean;
   /** When the command started, and the master node for each master name at that time. */
   readonly atMs: number;
@@ -67,7 +67,7 @@ export interface Kits {
 }
 
 export class DockerHost {
-  readonly site: DockerRuntime;
+  readonly runtime: DockerRuntime;
   readonly folder: string;
   readonly files: ContainerFiles;
   readonly data: DataFiles;
@@ -79,18 +79,18 @@ export class DockerHost {
   readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();
   /** Iterations of `while true` loops so far; a rehearsal resets the count for each line. */
-  rounds = 0;
+  loopIterations = 0;
 
   /** `reload` loads the deployment again, to pick up edited files. */
   constructor(runtime: DockerRuntime, folder: string, factories: Kits, reload: () => Deployment) {
-    this.site = runtime;
+    this.runtime = runtime;
     this.folder = folder;
     this.files = hostFiles(folder);
     const commands = factories.host(this);
     const commandNames = new Set(Object.keys(commands));
     const fs = bashFiles(this.files, (name) => commandNames.has(name));
     this.containerShells = new ContainerShells({
-      site: runtime,
+      runtime,
       files: this.files,
       fs,
       unsimulated: this.unsimulated,
@@ -106,8 +106,8 @@ export class DockerHost {
       this.data.beforeStart(node);
     };
     this.health = new Health(runtime, factories.probe(this));
-    runtime.onLook = () => this.health.tick();
-    runtime.onPassed = () => this.data.refresh();
+    runtime.onPoll = () => this.health.tick();
+    runtime.onAdvanced = () => this.data.refresh();
     this.data.refresh();
     this.shell = new Shell({
       fs,
@@ -118,10 +118,10 @@ export class DockerHost {
   }
 
   hostPath(container: RunningContainer, path: string): string {
-    return hostPathOf(container, posix.resolve('/', path), (volume) => this.site.volumeName(volume));
+    return hostPathOf(container, posix.resolve('/', path), (volume) => this.runtime.volumeName(volume));
   }
 
-  activate(profile: string): void {
+  activateProfile(profile: string): void {
     this.#profiles.add(profile);
   }
 
@@ -129,21 +129,21 @@ export class DockerHost {
     return (
       profiles.length === 0 ||
       profiles.some((each) => this.#profiles.has(each)) ||
-      this.site.project?.services.some((service) => service.name === name) === true ||
-      this.site.containers.some((container) => container.service.name === name && container.nodes.length > 0)
+      this.runtime.project?.services.some((service) => service.name === name) === true ||
+      this.runtime.containers.some((container) => container.service.name === name && container.nodes.length > 0)
     );
   }
 
   /** Stops and removes containers. Their data is lost unless it is on a volume or bind mount. */
   remove(containers: readonly RunningContainer[]): void {
-    this.site.stop(containers, null);
+    this.runtime.stop(containers, null);
     for (const container of containers) {
       container.isRemoved = true;
       for (const node of container.nodes) {
         const folder = this.data.folderOf(node) ?? this.hostPath(container, configPathOf(container));
         if (!folder.startsWith(LAYERS)) continue;
-        this.data.forget(node);
-        this.site.forget(node);
+        this.data.deleteFiles(node);
+        this.runtime.resetDisk(node);
       }
     }
   }
@@ -156,18 +156,18 @@ export class DockerHost {
     tty: boolean,
   ): Answer {
     const start = this.#now();
-    const result = redisCli(this.site.play, from, args, { stdin, tty, env: { ...env } });
+    const result = redisCli(this.runtime.simulation, from, args, { stdin, tty, env: { ...env } });
     if (result.unsimulated !== undefined) {
       this.unsimulated.push(`${command} --${result.unsimulated.replace(/^-+/, '')}`);
       return printed();
     }
-    this.site.pass(0);
+    this.runtime.advance(0);
     this.record(command, args, from ?? null, result, isCondition, start);
     return result;
   }
 
   #now(): CallStart {
-    return { atMs: this.site.nowMs, masters: mastersOf(this.site) };
+    return { atMs: this.runtime.nowMs, masters: mastersOf(this.runtime) };
   }
 
   record(
@@ -178,14 +178,14 @@ export class DockerHost {
     isCondition: boolean,
     start: CallStart = this.#now(),
   ): void {
-    this.records.push({ command, args, from, answer: result, isCondition, ...start });
+    this.records.push({ command, args, from, result, isCondition, ...start });
   }
 
   /**
    * Wraps a command so that each call is recorded, unless the call already recorded a nested or unsimulated
    * command.
    */
-  noted(name: string, command: Command): Command {
+  withRecording(name: string, command: Command): Command {
     return async (call) => {
       const recordCount = this.records.length;
       const unsimulatedCount = this.unsimulated.length;
@@ -198,26 +198,26 @@ export class DockerHost {
   }
 
   /** Whether the master reported by each running Sentinel is up and has the master role. */
-  isCalm(): boolean {
-    const { cluster } = this.site.play;
+  isSettled(): boolean {
+    const { cluster } = this.runtime.simulation;
     return runningSentinels(cluster).every(
       (sentinel) => sentinel.state === null || this.#isLiveMaster(namedBy(cluster, sentinel)),
     );
   }
 
   #isLiveMaster(node: string | undefined): boolean {
-    return node !== undefined && this.site.isUp(node) && this.site.stateOf(node)?.config?.replicaof === null;
+    return node !== undefined && this.runtime.isUp(node) && this.runtime.stateOf(node)?.config?.replicaof === null;
   }
 
   /**
    * Advances time until the cluster has settled, for up to about a minute, like a user who watches `logs -f`.
    */
-  watch(): void {
-    this.site.pass(SETTLE_MS * 1000);
-    if (this.site.passUntil(() => this.isCalm(), WATCH_TIMEOUT_MS)) this.site.pass(SETTLE_MS * 1000);
+  waitUntilSettled(): void {
+    this.runtime.advance(SETTLE_MS * 1000);
+    if (this.runtime.advanceUntil(() => this.isSettled(), WATCH_TIMEOUT_MS)) this.runtime.advance(SETTLE_MS * 1000);
   }
 
   master(): string | null {
-    return currentMaster(this.site.play.cluster);
+    return currentMaster(this.runtime.simulation.cluster);
   }
 }

@@ -64,7 +64,7 @@ export class Workers<Task, Result> {
   }
 
   /** Executes one task in this process. */
-  here(task: Task): Result {
+  runInProcess(task: Task): Result {
     return this.#handler(task);
   }
 

@@ -67,7 +67,7 @@ export interface Trial {
  */
 export interface Candidate {
   readonly client: ClientPlan;
-  readonly isOnTrial: boolean;
+  readonly dropsIfSlow: boolean;
 }
 
 const STEP_US = 250_000;
@@ -100,7 +100,7 @@ export function outcomesOf(
     experiment.injectUnrecorded(fault([setup.master]), 0, forUs);
     const outcomes = observeClients(experiment, setup, remaining);
     remaining = remaining.filter(
-      ({ client, isOnTrial }) => !isOnTrial || isPrompt(outcomes.get(client.name)!, setup.promptMs),
+      ({ client, dropsIfSlow }) => !dropsIfSlow || isPrompt(outcomes.get(client.name)!, setup.promptMs),
     );
     return [name, outcomes];
   });
@@ -129,7 +129,7 @@ function observeClients(
   const collectOutcomes = (): boolean => {
     const elapsedUs = simulation.nowUs;
     const master = soleMasterAmong(cluster, servers);
-    for (const { client, isOnTrial } of observedClients) {
+    for (const { client, dropsIfSlow } of observedClients) {
       const { name } = client;
       if (outcomes.has(name)) continue;
       const record = processOf(cluster, name).state as WriteRecord | null;
@@ -138,7 +138,7 @@ function observeClients(
         continue;
       }
       const end = clientStateOf(cluster, record, master, elapsedUs >= promptMs * 1000);
-      const isTooSlow = isOnTrial && elapsedUs - lastAckUs(record, zeroUs) > promptMs * 1000;
+      const isTooSlow = dropsIfSlow && elapsedUs - lastAckUs(record, zeroUs) > promptMs * 1000;
       if (end === 'waits' && !isTooSlow && elapsedUs < simulation.endUs) continue;
       outcomes.set(name, { end, ...measureWrites(record, master, zeroUs, cluster.world.nowUs) });
       cluster.world.kill(cluster.processByName.get(name)!);

@@ -255,7 +255,7 @@ class FaultMeasurement {
     const { ackedAtUs } = this.#writer;
     const gaps = gapsEndingAfter(gapsOf(ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs), 0);
     const manualRecoveryMs = this.#isWriting() ? 0 : MENDED_AFTER_MS;
-    const extrapolate = (cost: Cost) => this.#skipped.extended(nowUs / 1000, cost);
+    const extrapolate = (cost: Cost) => this.#skipped.totalCost(nowUs / 1000, cost);
     const withoutWrites = manualRecoveryMs + extrapolate((from, to) => totalOutageMs.within(gaps, from, to));
     const withoutReplicas = extrapolate((from, to) => totalOutageMs.within(this.#readOutages, from, to));
     // Writes acknowledged just before the fault also count as lost by it.

@@ -29,7 +29,7 @@ export class Skipped {
    * The total cost of a run: the cost of the first `simulatedMs`, plus the extrapolated cost of the skipped
    * time.
    */
-  extended(simulatedMs: number, cost: Cost): number {
+  totalCost(simulatedMs: number, cost: Cost): number {
     const skippedCosts = this.#windows.map(
       ({ fromUs, toUs, byUs }) => (cost(fromUs / 1000, toUs / 1000) * byUs) / (toUs - fromUs),
     );

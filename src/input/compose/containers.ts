@@ -75,7 +75,7 @@ export function containerOf(instance: Place, instances: readonly Place[], image:
   const address = first?.address ?? (instance.sharesWith === HOST ? HOST_GATEWAY : '127.0.0.1');
   const user = service.user ?? image.user;
   return {
-    site: topologyOf(instance, image),
+    placement: topologyOf(instance, image),
     hostname,
     address,
     fullName: instance.names.at(-1)!,

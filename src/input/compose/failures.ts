@@ -99,26 +99,26 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Describes why the server that a script waits for is unreachable or gives an unexpected reply. */
-function describeObstacle({ container, why, what }: Awaited, name: string): string {
+function describeObstacle({ container, why, detail }: Awaited, name: string): string {
   switch (why) {
     case 'unknown':
       return 'and no container of this project has that name';
     case 'no-server':
-      return `and ${container} listens on ${what} alone`;
+      return `and ${container} listens on ${detail} alone`;
     case 'ended':
       return container === name ? 'and nothing runs there' : `and no server runs in ${container}`;
     case 'not-started':
     case 'waits': {
-      const how = why === 'waits' ? `whose own start waits for ${what}` : `which starts only after ${what}`;
-      return what === name ? `${how}: each waits for the other` : how;
+      const how = why === 'waits' ? `whose own start waits for ${detail}` : `which starts only after ${detail}`;
+      return detail === name ? `${how}: each waits for the other` : how;
     }
     case 'answers':
-      return `which answers '${what}'`;
+      return `which answers '${detail}'`;
   }
 }
 
-function fixForAwaited({ host, why, what }: Awaited, { environment, name }: ComposeService): string {
-  if (why !== 'unknown') return what === name ? 'let one of them start without asking the other' : '';
+function fixForAwaited({ host, why, detail }: Awaited, { environment, name }: ComposeService): string {
+  if (why !== 'unknown') return detail === name ? 'let one of them start without asking the other' : '';
   const [variable] = [...environment].find(([, value]) => value === host) ?? [];
   const where = variable === undefined ? `in the script of ${name}` : `in ${variable}`;
   return `add a service ${host}, or name one that is there ${where}`;

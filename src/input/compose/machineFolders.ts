@@ -70,7 +70,7 @@ function haveCommonMaster(machines: readonly Machine[]): boolean {
 
 export function areMachines(machines: readonly Machine[]): boolean {
   const isHostNetworked = ({ nodes: { origins } }: Machine) =>
-    [...origins.values()].every(({ place }) => place.sharesWith === HOST);
+    [...origins.values()].every(({ instance }) => instance.sharesWith === HOST);
   // If no port is used twice, all nodes may run on a single machine.
   const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
   const fitOneMachine = new Set(ports).size === ports.length;
@@ -133,7 +133,7 @@ export function joinMachines(root: string, machines: readonly Machine[], hosts: 
     const machine = basename(each.project.folder);
     return [...each.nodes.origins].map(([name, origin]): [string, Origin] => [
       nameOn(each, name),
-      { ...origin, place: { ...origin.place, machine } },
+      { ...origin, instance: { ...origin.instance, machine } },
     ]);
   });
   const [{ project }] = machines as [Machine];

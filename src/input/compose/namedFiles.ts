@@ -35,7 +35,7 @@ function isWriteDenied(
     posix.dirname(path).startsWith(owned) ||
     WRITABLE_PATH.test(path) ||
     files.written.has(posix.dirname(path));
-  const isRootOwned = mount === undefined || mount.isRoots === true;
+  const isRootOwned = mount === undefined || mount.isRootOwned === true;
   return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(installedIn(image));
 }
 

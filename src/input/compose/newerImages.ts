@@ -12,11 +12,11 @@ const UNPINNED_IMAGE = /^(?:docker\.io\/)?bitnami\/redis-sentinel(?::latest)?$/;
  * From 8.10 on, the Bitnami Sentinel exits unless it has its own password or `ALLOW_EMPTY_PASSWORD` is set.
  */
 export function warnOfNewerImages(
-  origins: ReadonlyMap<string, { readonly image: Image; readonly place: Place }>,
+  origins: ReadonlyMap<string, { readonly image: Image; readonly instance: Place }>,
   problems: Problems,
 ): void {
-  const affected = [...origins].filter(([, { image, place }]) => {
-    const { environment } = place.service;
+  const affected = [...origins].filter(([, { image, instance }]) => {
+    const { environment } = instance.service;
     const hasPassword = ['', '_FILE'].some(
       (suffix) => (environment.get(`REDIS_SENTINEL_PASSWORD${suffix}`) ?? '') !== '',
     );
@@ -28,7 +28,7 @@ export function warnOfNewerImages(
   if (first === undefined) return;
   const names = list(affected.map(([name]) => name));
   const text = `${names} will not start once the image is pulled anew: from 8.10 on it ends without REDIS_SENTINEL_PASSWORD`;
-  addWarning(problems, first[1].place.service.at, text, {
+  addWarning(problems, first[1].instance.service.at, text, {
     found: first[1].image.name,
     hint: 'ALLOW_EMPTY_PASSWORD=yes, or the same REDIS_SENTINEL_PASSWORD for all Sentinels',
     rule: 'does-not-start',

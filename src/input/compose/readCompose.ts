@@ -103,7 +103,7 @@ function withNearbyFile(
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const nearbyFile of neighboursOf(file)) {
-    const both = tryRead(() => emulateStartup(parseProject(path, options, { beside: [nearbyFile] })));
+    const both = tryRead(() => emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })));
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasOtherErrors(both.nodes.problems)) continue;
     if (!monitorsAnyServer(both)) continue;

@@ -41,13 +41,13 @@ import { type Placed, wiringOf } from './wiring.ts';
 
 /** The container, image and server process behind a node. */
 export interface Origin {
-  readonly place: Place;
+  readonly instance: Place;
   readonly image: Image;
   readonly server: StartedServer;
   /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
   readonly keepsFile: boolean | undefined;
   /** Environment variables of the container that have no effect. */
-  readonly idle: readonly string[];
+  readonly unusedVariables: readonly string[];
 }
 
 /** The nodes that were found, in file order. */
@@ -83,7 +83,7 @@ function withVariableTrials(container: Container, { service }: Place, image: Ima
   const tried = [...service.environment.keys()].filter(
     (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isReadBy(image, name),
   );
-  return { ...container, tried };
+  return { ...container, trialVariables: tried };
 }
 
 /**
@@ -167,7 +167,7 @@ function nodesOf(
     const nodeProblems: Diagnostic[] = [];
     const node = nodeOf({ service, image, server, positions }, nodeProblems);
     diagnostics.push(...withProgramTaken(nodeProblems, server, service));
-    const { keepsFile = [], idle = [] } = start.lessons ?? {};
+    const { keepsFile = [], unusedVariables = [] } = start.trialResults ?? {};
     const places = node?.named('').places ?? new Map();
     const isRead =
       node !== null &&
@@ -178,7 +178,7 @@ function nodesOf(
       node && {
         ...node,
         isRead,
-        origin: { place: instance, image, server, keepsFile: keeps, idle } satisfies Origin,
+        origin: { instance, image, server, keepsFile: keeps, unusedVariables } satisfies Origin,
       }
     );
   });
@@ -204,8 +204,8 @@ interface CollectedNodes {
 }
 
 /** Whether the container is a setup job that sent REPLICAOF commands and exited successfully. */
-function isJob({ failure, orders = [] }: Start): boolean {
-  return failure?.why === 'ended' && failure.status === 0 && orders.length > 0;
+function isJob({ failure, replicaofCommands = [] }: Start): boolean {
+  return failure?.why === 'ended' && failure.status === 0 && replicaofCommands.length > 0;
 }
 
 function collect(
@@ -216,7 +216,7 @@ function collect(
   problems: Problems,
 ): void {
   const { instance, image } = candidate;
-  collected.replicaofCommands.push(...(start.orders ?? []).map((order) => ({ ...order, from: instance })));
+  collected.replicaofCommands.push(...(start.replicaofCommands ?? []).map((order) => ({ ...order, from: instance })));
   if (start.failure !== null && !isJob(start)) {
     if (reportFailure(instance, image, start.failure, problems)) collected.failed.push(instance.service.name);
   }
@@ -317,7 +317,7 @@ export function readNodes(
     origins: new Map(
       intended.map(({ node, instance }) => [
         node,
-        { ...origins.get(node)!, place: instance } satisfies Origin,
+        { ...origins.get(node)!, instance } satisfies Origin,
       ]),
     ),
     failed: collected.failed.filter((name) => !ignored.some(({ service }) => service.name === name)),

@@ -22,7 +22,7 @@ export interface Options {
   /** Profiles to activate; overrides COMPOSE_PROFILES. */
   readonly profiles?: readonly string[];
   /** Compose files of other projects that run at the same time. */
-  readonly beside?: readonly string[];
+  readonly siblingFiles?: readonly string[];
   /** Keep reading even if Compose would reject a service. */
   readonly isTolerant?: boolean;
 }
@@ -137,7 +137,7 @@ function readFiles(projectFiles: Found, options: Options, problems: Problems): C
   const mainModel = loadFiles(named, { folder, variables }, state);
   if (mainModel === null) return null;
   const name = variables.get('COMPOSE_PROJECT_NAME')!;
-  const model = withBeside(mainModel, name, options.beside ?? [], { folder, variables }, state);
+  const model = withBeside(mainModel, name, options.siblingFiles ?? [], { folder, variables }, state);
   checkShapes(model, problems);
   if (hasErrors(problems)) return null;
   warnOfRefusedValues(model, problems);
@@ -155,7 +155,7 @@ function readFiles(projectFiles: Found, options: Options, problems: Problems): C
   return {
     name,
     file,
-    files: [...projectFiles.files, ...(options.beside ?? []), join(folder, '.env'), ...envFilesOf(model)],
+    files: [...projectFiles.files, ...(options.siblingFiles ?? []), join(folder, '.env'), ...envFilesOf(model)],
     folder,
     services,
     inactive,

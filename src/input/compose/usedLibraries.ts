@@ -47,7 +47,7 @@ export function besideServers(
   services: readonly ComposeService[],
   origins: ReadonlyMap<string, Origin>,
 ): readonly ComposeService[] {
-  const nodeServices = new Set([...origins.values()].map(({ place }) => place.service.name));
+  const nodeServices = new Set([...origins.values()].map(({ instance }) => instance.service.name));
   return services.filter(({ name }) => !nodeServices.has(name));
 }
 

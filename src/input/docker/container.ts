@@ -45,7 +45,7 @@ export interface Site {
 }
 
 export interface Container {
-  readonly site: Site;
+  readonly placement: Site;
   /** The container's hostname; Docker's short container id if none is configured. */
   readonly hostname: string;
   readonly address: string;
@@ -67,7 +67,7 @@ export interface Container {
    * Variables to test for an effect by starting the container again (`startupTrials.ts`). If omitted, the
    * container starts only once.
    */
-  readonly tried?: readonly string[];
+  readonly trialVariables?: readonly string[];
 }
 
 /** A Redis server or Sentinel that a container starts. */
@@ -96,9 +96,9 @@ export interface Start {
   /** The servers that started, in start order. */
   readonly servers: readonly StartedServer[];
   /** The REPLICAOF commands that the start script sent, in order. */
-  readonly orders?: readonly Order[];
+  readonly replicaofCommands?: readonly Order[];
   /** The distinct redis-cli invocations of the start script. */
-  readonly questions?: readonly string[];
+  readonly queries?: readonly string[];
   /**
    * True if the start script asks other containers for the current master at every start and uses the answer.
    */
@@ -106,7 +106,7 @@ export interface Start {
   /** Why no server started; null if one did. */
   readonly failure: Failure | null;
   /** Set if the container was started again for trials. */
-  readonly lessons?: Lessons;
+  readonly trialResults?: Lessons;
 }
 
 /** The findings from starting a container again. */
@@ -114,7 +114,7 @@ export interface Lessons {
   /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];
   /** Environment variables that have no effect. */
-  readonly idle: readonly string[];
+  readonly unusedVariables: readonly string[];
 }
 
 /** The server that a start script was last waiting for. */
@@ -139,7 +139,7 @@ export interface Awaited {
    * Detail for `why`: the server's reply, the open ports, the host that the container waits for, or the
    * service that it depends on.
    */
-  readonly what: string;
+  readonly detail: string;
 }
 
 export type Failure =

@@ -16,7 +16,7 @@ export interface Mount {
   readonly content: string | null;
   readonly readOnly: boolean;
   /** Set for a volume that Docker creates, which root owns unless the image has the target folder. */
-  readonly isRoots?: true;
+  readonly isRootOwned?: true;
   /** Where the Compose file declares the mount. */
   readonly at: Position;
 }

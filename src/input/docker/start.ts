@@ -14,11 +14,11 @@ function startWithoutShell(container: Container): Start | null {
 }
 
 function withTrialResults(container: Container, first: Start): Start {
-  if (container.tried === undefined || first.servers.length === 0) return first;
+  if (container.trialVariables === undefined || first.servers.length === 0) return first;
   const trials = trialsOf(container, first);
   let next = trials.next();
   while (!next.done) next = trials.next(startWithoutShell(next.value));
-  return { ...first, lessons: next.value };
+  return { ...first, trialResults: next.value };
 }
 
 /** Starts the containers and returns their results in the same order. */

@@ -54,7 +54,7 @@ function survivesRestart(server: StartedServer | undefined): boolean {
  */
 function fingerprintOf(start: Start | null): string {
   const servers = start?.servers.map((server) => [server.words, configOf(server).text]) ?? null;
-  return JSON.stringify([servers, start?.questions ?? []]);
+  return JSON.stringify([servers, start?.queries ?? []]);
 }
 
 function containsValue(fingerprint: string, value: string): boolean {
@@ -93,7 +93,7 @@ export function* trialsOf(container: Container, first: Start): Generator<Contain
   );
   const fingerprint = fingerprintOf(first);
   // Skip variables whose value appears in the outcome: that value is in effect, wherever it comes from.
-  const names = (container.tried ?? []).filter(
+  const names = (container.trialVariables ?? []).filter(
     (name) => !containsValue(fingerprint, container.call.environment.get(name)!),
   );
   let unused: readonly string[] = names;
@@ -108,5 +108,5 @@ export function* trialsOf(container: Container, first: Start): Generator<Contain
     }
     unused = stillUnused;
   }
-  return { keepsFile, idle: unused };
+  return { keepsFile, unusedVariables: unused };
 }

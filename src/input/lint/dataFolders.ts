@@ -31,11 +31,11 @@ export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
   const mount = mountOf(origin.server.files, folder);
   if (mount === undefined) return { store: null, at: null };
   const inside = posix.relative(mount.target, folder);
-  const volume = origin.place.service.volumes.get(mount.target);
+  const volume = origin.instance.service.volumes.get(mount.target);
   const base = mount.source ?? (volume === undefined ? null : `volume ${volume}`);
-  const { place } = origin;
-  const { yaml } = place.service;
-  const machine = place.machine ?? (isSpread(yaml) ? place.name : askedMachines(yaml));
+  const { instance } = origin;
+  const { yaml } = instance.service;
+  const machine = instance.machine ?? (isSpread(yaml) ? instance.name : askedMachines(yaml));
   return { store: base === null ? null : `${machine}:${join(base, inside)}`, at: mount.at };
 }
 

@@ -18,19 +18,19 @@ type Exposure = 'everybody' | 'this-machine' | 'nobody';
  * Returns the service that publishes a node's ports: its own, or the one whose network namespace it shares.
  */
 function publisherOf(compose: Compose, node: string): ComposeService | undefined {
-  const container = compose.origins.get(node)?.place;
+  const container = compose.origins.get(node)?.instance;
   const shared = compose.project.services.find(({ name }) => name === container?.sharesWith);
   return shared ?? container?.service;
 }
 
 /** Whether a node uses host networking, where every port is open without being published. */
 export function isOnHost(compose: Compose, { node }: RedisDraft | SentinelDraft): boolean {
-  return compose.origins.get(node.name)?.place.sharesWith === HOST_NETWORK;
+  return compose.origins.get(node.name)?.instance.sharesWith === HOST_NETWORK;
 }
 
 export function exposureOf(compose: Compose | null, draft: RedisDraft | SentinelDraft): Exposure {
   const { node } = draft;
-  const container = compose?.origins.get(node.name)?.place;
+  const container = compose?.origins.get(node.name)?.instance;
   if (container === undefined) return 'nobody';
   if (container.sharesWith === HOST_NETWORK)
     return listensLocally(node.config) ? 'this-machine' : 'everybody';

@@ -65,7 +65,7 @@ export function find(context: LintContext, rules: readonly Rule[]): Found {
   const servers = context.draft.redis.map(({ node }) => node.server);
   const all = rules.flatMap((rule) =>
     rule.find(context).map(
-      ({ severity = rule.severity, fix = rule.mend, edits = [], ...hit }): Finding => ({
+      ({ severity = rule.severity, fix = rule.fix, edits = [], ...hit }): Finding => ({
         fault: null,
         ...hit,
         rule,

@@ -100,7 +100,7 @@ export function wrongChecks(
   compose: Compose | null,
 ): readonly Hit[] {
   const hits = nodes.flatMap((draft): readonly Hit[] => {
-    const service = compose?.origins.get(nameOf(draft))?.place.service;
+    const service = compose?.origins.get(nameOf(draft))?.instance.service;
     const check = service === undefined ? null : redisCliCheckOf(service);
     if (check === null) return [];
     const hasAuthVariable = service!.environment.has('REDISCLI_AUTH') || check.text.includes('REDISCLI_AUTH');

@@ -36,13 +36,13 @@ function startedServers(origins: Compose['origins']): readonly Origin[] {
 export function idleVariables({ origins }: Compose): readonly Hit[] {
   const all = startedServers(origins);
   const isUsed = (name: string) =>
-    all.some(({ idle, place }) => place.service.environment.has(name) && !idle.includes(name));
+    all.some(({ unusedVariables, instance }) => instance.service.environment.has(name) && !unusedVariables.includes(name));
   const byVariables = new Map<string, { at: Hit['at']; isHarmless: boolean; services: Set<string> }>();
-  for (const { idle, place } of all) {
-    const { service } = place;
+  for (const { unusedVariables, instance } of all) {
+    const { service } = instance;
     const check = redisCliCheckOf(service)?.text ?? '';
     const declared = new Map(entriesOf(child(service.yaml, 'environment')));
-    const names = idle.filter((name) => declared.has(name) && !check.includes(name) && !isUsed(name));
+    const names = unusedVariables.filter((name) => declared.has(name) && !check.includes(name) && !isUsed(name));
     if (names.length === 0) continue;
     const variablesText = list(
       names.map((name) => (/PASS/i.test(name) ? name : `${name}=${service.environment.get(name)}`)),
@@ -97,17 +97,17 @@ function isSentinelConfig(source: string): boolean {
 export function unreadFiles({ origins }: Compose): readonly Hit[] {
   const byContainer = new Map<string, Origin[]>();
   for (const origin of startedServers(origins)) {
-    const { name } = origin.place;
+    const { name } = origin.instance;
     byContainer.set(name, [...(byContainer.get(name) ?? []), origin]);
   }
   const hits = [...byContainer.values()].flatMap((all) => {
     const [first] = all as [Origin];
-    const { place } = first;
+    const { instance } = first;
     const readPaths = new Set(all.flatMap(({ server }) => [...server.files.read]));
     const configPaths = all.map(configPathOf);
     const inUse = configPaths.find((path) => path !== null);
     const hasSentinel = all.some(({ server }) => isSentinelCall(server.words));
-    return place.service.mounts
+    return instance.service.mounts
       .filter(
         ({ source, target }) =>
           source !== null &&
@@ -121,12 +121,12 @@ export function unreadFiles({ origins }: Compose): readonly Hit[] {
           !hasSentinel && isSentinelConfig(source!)
             ? {
                 at,
-                message: `${target} is a file for a Sentinel, and ${place.name} starts none.`,
+                message: `${target} is a file for a Sentinel, and ${instance.name} starts none.`,
                 fix: `a service of its own for the Sentinel, with the command redis-sentinel ${target}`,
               }
             : {
                 at,
-                message: `${place.name} never reads ${target}: the command does not name it.`,
+                message: `${instance.name} never reads ${target}: the command does not name it.`,
                 fix: fixFor(source!, target, inUse, first),
               },
       );

@@ -34,7 +34,7 @@ export function evicted({ master, monitors }: Group): readonly PlayedHit[] {
  */
 export function killed({ compose }: LintContext, group: Group): readonly PlayedHit[] {
   const atRisk = serversOf(group).flatMap((server) => {
-    const service = compose?.origins.get(nameOf(server))?.place.service;
+    const service = compose?.origins.get(nameOf(server))?.instance.service;
     const limit = service === undefined ? null : memoryLimit(service);
     const { maxmemoryBytes } = server.node.config;
     const isSafe = limit === null || (maxmemoryBytes > 0 && maxmemoryBytes <= MAX_MEMORY_RATIO * limit.bytes);

@@ -33,9 +33,9 @@ function editedAssignment(edit: Edit): string | null {
 /** Returns the origin of a node whose Compose service contains the position. */
 function originAt({ compose }: LintContext, { file, line }: Position): Origin | undefined {
   const above = [...(compose?.origins.values() ?? [])].filter(
-    ({ place: { service } }) => service.at.file === file && service.at.line <= line,
+    ({ instance: { service } }) => service.at.file === file && service.at.line <= line,
   );
-  return above.sort((a, b) => b.place.service.at.line - a.place.service.at.line)[0];
+  return above.sort((a, b) => b.instance.service.at.line - a.instance.service.at.line)[0];
 }
 
 /** `down-after-milliseconds` → `downAfterMilliseconds` */

@@ -16,8 +16,8 @@ function isInside(path: string, folder: string): boolean {
 const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
 
 /** Whether the image build or the container's start changes file owners or makes files writable by all. */
-function changesOwners({ image, place, server }: Origin): boolean {
-  const { build } = place.service;
+function changesOwners({ image, instance, server }: Origin): boolean {
+  const { build } = instance.service;
   const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
   const texts = [...dockerfile, ...server.files.read].map((file) => {
     const opened = readText(file);
@@ -25,7 +25,7 @@ function changesOwners({ image, place, server }: Origin): boolean {
   });
   if (image.steps.some((step) => step.do === 'copy' && step.owner !== undefined)) return true;
   const scripts = image.steps.map((step) => (step.do === 'run' ? step.script : ''));
-  const all = [...texts, ...scripts, ...ownWords(place.service)];
+  const all = [...texts, ...scripts, ...ownWords(instance.service)];
   return all.some((text) => /\bchown\b/.test(text) || CHMOD_WORLD_WRITABLE.test(text));
 }
 
@@ -63,8 +63,8 @@ export function closedFolder(origin: Origin, folder: string): Closed | null {
   const { server, image } = origin;
   const mount = mountOf(server.files, folder);
   // A new volume inherits the owner of the image's folder, and /data belongs to the server's user.
-  if (mount?.isRoots && mount.target === '/data' && image.flavour === 'official') return null;
-  if (mount === undefined || (mount.source === null && !mount.isRoots) || mount.readOnly) return null;
+  if (mount?.isRootOwned && mount.target === '/data' && image.flavour === 'official') return null;
+  if (mount === undefined || (mount.source === null && !mount.isRootOwned) || mount.readOnly) return null;
   const isMissing = mount.source !== null && pathKind(mount.source) === 'missing';
   const isWritable =
     isMissing && server.owned === undefined

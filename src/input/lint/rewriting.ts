@@ -53,9 +53,9 @@ export function fileOf(context: LintContext, { node }: SentinelDraft): string {
   const path = origin === undefined ? null : configPathOf(origin);
   if (path === null || node.configFile !== 'writable') return '';
   const mount = mountOf(origin!.server.files, path);
-  if (mount === undefined) return `${origin!.place.name}:${path}`;
+  if (mount === undefined) return `${origin!.instance.name}:${path}`;
   if (mount.content !== null) return '';
-  const { service } = origin!.place;
+  const { service } = origin!.instance;
   const volume = service.volumes.get(mount.target);
   if (isSpread(service.yaml)) return '';
   return hostPath(mount, path) ?? (volume === undefined ? '' : `${volume}:${path}`);

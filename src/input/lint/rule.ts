@@ -12,7 +12,7 @@ export type Severity = Diagnostic['severity'];
 export interface Edit {
   readonly at: Position;
   /** The original line as it was read, trimmed. */
-  readonly found: string;
+  readonly original: string;
   readonly lines: readonly string[];
 }
 
@@ -54,7 +54,7 @@ interface RuleMetadata {
   /** What the problem costs in an outage. */
   readonly costs: string;
   /** The generic fix, shown unless a hit has its own. */
-  readonly mend: string;
+  readonly fix: string;
   /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/rules.md. */
   readonly source: string;
 }

@@ -98,10 +98,10 @@ function resolveNodes(
   const published = draft.wiring.published.get(`${host}:${port ?? REDIS_PORT}`);
   if (published !== undefined) return [published];
   const candidates = [...origins].filter(
-    ([, { place }]) =>
-      place.names.includes(host) || [...place.addresses.values()].some(({ address }) => address === host),
+    ([, { instance }]) =>
+      instance.names.includes(host) || [...instance.addresses.values()].some(({ address }) => address === host),
   );
-  const containers = new Set(candidates.map(([, { place }]) => place));
+  const containers = new Set(candidates.map(([, { instance }]) => instance));
   if (containers.size === candidates.length) return candidates.map(([name]) => name);
   const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
   return candidates

@@ -85,7 +85,7 @@ export function isCutShort(
   { compose, problems }: LintContext,
   { node }: RedisDraft | SentinelDraft,
 ): boolean {
-  const service = compose?.origins.get(node.name)?.place.service;
+  const service = compose?.origins.get(node.name)?.instance.service;
   const unset = service === undefined ? '' : unsetHint(service);
   return unset !== '' && problems.some(({ hint }) => hint === unset);
 }

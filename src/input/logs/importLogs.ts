@@ -24,7 +24,7 @@ import { type ClockOptions, type Entry, type Timeline, timelineOf } from './time
 import { eventsIn, type Window, type WindowWishes, windowOf } from './window.ts';
 
 export interface ImportOptions {
-  readonly given: GivenNames;
+  readonly userNames: GivenNames;
   /** The UTC offset in minutes for logs that do not reveal theirs. Null if not given. */
   readonly zoneMin: number | null;
   /** Maps a log, container or node name to the milliseconds to add to its timestamps. */
@@ -42,7 +42,7 @@ export interface ImportedNode {
   readonly kind: Source['kind'];
   readonly file: string;
   /** A Sentinel's ids or a server's addresses; empty if the log could not be identified. */
-  readonly known: readonly string[];
+  readonly keys: readonly string[];
   readonly events: number;
 }
 
@@ -59,12 +59,12 @@ export interface Imported {
   readonly firstStamp: string;
   readonly lastStamp: string;
   readonly warnings: readonly Diagnostic[];
-  readonly strange: readonly StrangeLine[];
+  readonly unrecognised: readonly StrangeLine[];
   readonly unstamped: readonly StrangeLine[];
   readonly quiet: number;
   /** The number of events dropped because they are below Redis's default log level. */
   readonly belowLevel: number;
-  readonly outside: number;
+  readonly outsideWindow: number;
   readonly names: Names;
   /** The keys of `offsetsMs` that match no log. */
   readonly unusedOffsets: readonly string[];
@@ -78,8 +78,8 @@ export function importLogs(files: readonly LogFile[], options: ImportOptions): I
   const parsed = readSources(files);
   refuseStrangers(files, parsed);
   const mentioned = membersOf(parsed.sources);
-  const identities = identify(parsed.sources, mentioned, options.given);
-  const names = namesOf(parsed.sources, mentioned, identities, options.given);
+  const identities = identify(parsed.sources, mentioned, options.userNames);
+  const names = namesOf(parsed.sources, mentioned, identities, options.userNames);
   const { clock, unusedOffsets } = clockOf(parsed.sources, names, options);
   const timeline = timelineOf(parsed.sources, clock);
   const events = timeline.entries.map((entry) => toRunEvent(entry, names));
@@ -105,11 +105,11 @@ export function importLogs(files: readonly LogFile[], options: ImportOptions): I
       ...sourceWarnings(parsed.sources, names, identities),
       ...clockWarnings(timeline.entries, names),
     ],
-    strange: parsed.strange,
+    unrecognised: parsed.unrecognised,
     unstamped: parsed.unstamped,
     quiet: parsed.quiet,
     belowLevel: events.length - visibleEvents.length,
-    outside: visibleEvents.length - windowEvents.length,
+    outsideWindow: visibleEvents.length - windowEvents.length,
     names,
     unusedOffsets,
   };
@@ -221,7 +221,7 @@ function nodeOf(source: Source, names: Names, identities: Identities): ImportedN
     name: names.sourceName(source),
     kind: source.kind,
     file: source.file,
-    known: identities.keys.get(source) ?? [],
+    keys: identities.keys.get(source) ?? [],
     events: source.events.length,
   };
 }

@@ -14,7 +14,7 @@ export interface Names {
   /** The user's keys that match nothing in the logs. */
   readonly unused: () => readonly string[];
   /** The keys that can be named, for typo suggestions. */
-  readonly nameable: readonly string[];
+  readonly validKeys: readonly string[];
   /** The name of each log. */
   readonly logs: readonly string[];
 }
@@ -56,7 +56,7 @@ export function namesOf(
     dataName: (address) => byKey.get(addressKey(address)) ?? unmentionedNodeName(context, address),
     sentinelName: (id) => byKey.get(id) ?? id,
     unused: () => [...userNames.keys()].filter((key) => !context.used.has(key)),
-    nameable: validKeysOf(context),
+    validKeys: validKeysOf(context),
     logs: sources.map((source) => sourceKeys(source).at(-1)!),
   };
 }

@@ -54,7 +54,7 @@ export interface Source {
 
 export interface Sources {
   readonly sources: readonly Source[];
-  readonly strange: readonly StrangeLine[];
+  readonly unrecognised: readonly StrangeLine[];
   /** Non-blank lines without a Redis timestamp. */
   readonly unstamped: readonly StrangeLine[];
   /** The number of known lines that yield no event. */
@@ -90,7 +90,7 @@ export function readSources(files: readonly LogFile[]): Sources {
   for (const each of lines) readLine(state, each, legacySentinels);
   return {
     sources: [...state.sources.values()].map(({ source }) => source),
-    strange: state.strange,
+    unrecognised: state.strange,
     unstamped,
     quiet: state.quiet,
     yearless: lines.length > 0 && year === null,

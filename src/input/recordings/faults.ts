@@ -9,7 +9,7 @@ const ISSUES_MAX = 5;
 /** A validated document and the JSON record it came from. */
 export interface Parsed<T> {
   readonly document: T;
-  readonly piece: Piece;
+  readonly record: Piece;
 }
 
 /**
@@ -26,7 +26,7 @@ export function parsePieces<T>(
   let issuesLeft = ISSUES_MAX;
   return records.flatMap((record) => {
     const result = schema.safeParse(record.value);
-    if (result.success) return [{ document: result.data, piece: record }];
+    if (result.success) return [{ document: result.data, record }];
     const issues = result.error.issues.slice(0, issuesLeft);
     issuesLeft -= issues.length;
     for (const issue of issues) addSchemaError(record, issue, scenarioHint, problems);

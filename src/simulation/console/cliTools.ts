@@ -5,10 +5,10 @@ import type { CliOptions, Format, Tool } from '../../domain/redis-cli/cliOptions
 
 interface ModePlan {
   readonly options: Partial<CliOptions>;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   /** How long the mode runs. Null if it runs until its command completes. */
-  readonly lastsUs: number | null;
-  tell(call: CliCall, format: Format): string;
+  readonly durationUs: number | null;
+  formatOutput(call: CliCall, format: Format): string;
 }
 
 /** A `SCAN` count large enough to return all keys in one reply. */
@@ -36,9 +36,9 @@ export function toolWork(mode: Tool, { pattern }: CliOptions): ModePlan | undefi
   if (mode === 'scan') {
     return {
       options: {},
-      words: ['SCAN', '0', ...(pattern === null ? [] : ['MATCH', pattern]), 'COUNT', ALL_KEYS],
-      lastsUs: null,
-      tell: ({ exchanges: [exchange] }) =>
+      args: ['SCAN', '0', ...(pattern === null ? [] : ['MATCH', pattern]), 'COUNT', ALL_KEYS],
+      durationUs: null,
+      formatOutput: ({ exchanges: [exchange] }) =>
         keysIn(exchange?.answers[0])
           .map((key) => (key.kind === 'bulk' ? `${key.text}\n` : ''))
           .join(''),
@@ -47,8 +47,8 @@ export function toolWork(mode: Tool, { pattern }: CliOptions): ModePlan | undefi
   if (mode !== 'latency') return undefined;
   return {
     options: { repeat: -1, intervalUs: 10_000 },
-    words: ['PING'],
-    lastsUs: 1_000_000,
-    tell: latencyText,
+    args: ['PING'],
+    durationUs: 1_000_000,
+    formatOutput: latencyText,
   };
 }

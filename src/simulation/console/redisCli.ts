@@ -27,7 +27,7 @@ export interface Terminal {
   readonly tty: boolean;
   readonly env: Readonly<Record<string, string>>;
   /** Time until the user presses Ctrl-C. Defaults to one minute. */
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
 /**
@@ -45,28 +45,28 @@ export function redisCli(
   if ('problem' in parsed) return { stdout: '', stderr: `${parsed.problem}\n`, exitCode: 1 };
   if ('unsimulated' in parsed) return unsimulatedResult(parsed.unsimulated);
   const { options } = parsed;
-  if (options.tool === 'version') return { stdout: 'redis-cli 7.0.15\n', stderr: '', exitCode: 0 };
-  const modePlan = options.tool === null ? null : toolWork(options.tool, options);
-  if (modePlan === undefined) return unsimulatedResult(`--${options.tool}`);
+  if (options.mode === 'version') return { stdout: 'redis-cli 7.0.15\n', stderr: '', exitCode: 0 };
+  const modePlan = options.mode === null ? null : toolWork(options.mode, options);
+  if (modePlan === undefined) return unsimulatedResult(`--${options.mode}`);
   const commandArgs = options.lastFromInput ? [...parsed.words, environment.stdin] : parsed.words;
   const session: Session = {
-    play: simulation,
+    simulation,
     at: from ?? HOST_NETWORK,
     options,
     format: options.format ?? (environment.tty ? 'standard' : 'raw'),
-    patienceUs: environment.patienceMs === undefined ? PATIENCE_US : environment.patienceMs * 1000,
+    timeoutUs: environment.timeoutMs === undefined ? PATIENCE_US : environment.timeoutMs * 1000,
   };
-  const warning = options.isPasswordShown && options.warnsOfPassword ? PASSWORD_WARNING : '';
+  const warning = options.hasPasswordArg && options.warnsOfPassword ? PASSWORD_WARNING : '';
   if (modePlan !== null) {
-    const timeoutUs = modePlan.lastsUs ?? session.patienceUs;
+    const timeoutUs = modePlan.durationUs ?? session.timeoutUs;
     const cliCall = invoke(
-      { ...session, patienceUs: timeoutUs, options: { ...options, ...modePlan.options } },
-      modePlan.words,
+      { ...session, timeoutUs, options: { ...options, ...modePlan.options } },
+      modePlan.args,
       '',
     );
     const failure =
-      modePlan.lastsUs !== null && cliCall.ended === 'interrupted' ? null : failureOf(cliCall, options);
-    return failure ?? { stdout: modePlan.tell(cliCall, session.format), stderr: warning, exitCode: 0 };
+      modePlan.durationUs !== null && cliCall.ended === 'interrupted' ? null : failureOf(cliCall, options);
+    return failure ?? { stdout: modePlan.formatOutput(cliCall, session.format), stderr: warning, exitCode: 0 };
   }
   const result =
     commandArgs.length > 0
@@ -91,19 +91,19 @@ function failureOf({ ended }: CliCall, options: CliOptions): Answer | null {
 }
 
 interface Session {
-  readonly play: Stage;
+  readonly simulation: Stage;
   readonly at: string;
   readonly options: CliOptions;
   readonly format: Format;
-  readonly patienceUs: number;
+  readonly timeoutUs: number;
 }
 
 /** Starts redis-cli in the simulation and advances time until it exits. */
-function invoke({ play, at, options, patienceUs }: Session, args: readonly string[], input: string): CliCall {
-  const invocation = { words: [...plainOptions(options), ...args], input, patienceUs };
-  const cliCall = play.do({ do: 'redis-cli', target: [at], ...invocation })?.call;
+function invoke({ simulation, at, options, timeoutUs }: Session, args: readonly string[], input: string): CliCall {
+  const invocation = { words: [...plainOptions(options), ...args], input, patienceUs: timeoutUs };
+  const cliCall = simulation.do({ do: 'redis-cli', target: [at], ...invocation })?.call;
   if (cliCall === undefined) throw new RangeError('the run is over');
-  while (cliCall.ended === null && play.step());
+  while (cliCall.ended === null && simulation.step());
   return cliCall;
 }
 

@@ -78,7 +78,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
 export function affectedNodes(action: Action, groups: Groups, { wiring }: Deployment): Groups {
-  if (wiring.shared.size === 0 || descriptionOf(action).isOnMachines === undefined) return groups;
+  if (wiring.shared.size === 0 || descriptionOf(action).affectsMachines === undefined) return groups;
   return groups.map((names) => [...new Set(names.flatMap((name) => nodesBeside(name, wiring)))]);
 }
 

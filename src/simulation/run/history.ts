@@ -21,7 +21,7 @@ export function historyOf(
     .map(({ state }) => state.evicted)
     .filter((keys) => keys.size > 0);
   const isEvicted = (key: string) => evicted.some((keys) => keys.has(key));
-  return { events: groupEvents, actions, zeroUs, nodeNoted: notedIn(cluster), isEvicted, servers, master };
+  return { events: groupEvents, actions, zeroUs, nodeAtEndpoint: notedIn(cluster), isEvicted, servers, master };
 }
 
 function concerns({ node, message }: RunEvent, servers: readonly string[]): boolean {

@@ -145,7 +145,7 @@ export function namingOf(cluster: Cluster): Naming {
     for (const id of [(disk as SentinelDisk).saved?.myId, (state as SentinelState | null)?.myId])
       if (id !== undefined) names.set(id, name);
   }
-  if (isFlat && !monitorsByAlias(deployment)) return { names, recurring: messageCacheOf(cluster.scenario) };
+  if (isFlat && !monitorsByAlias(deployment)) return { names, cache: messageCacheOf(cluster.scenario) };
   return { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
 }
 

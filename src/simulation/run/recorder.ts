@@ -30,7 +30,7 @@ export interface Naming {
    * Cache of converted messages, shared by the runs of one scenario. Messages with an id are not cached,
    * since ids differ between runs.
    */
-  readonly recurring?: Map<string, string>;
+  readonly cache?: Map<string, string>;
 }
 
 const ID = /[0-9a-f]{40}/;
@@ -45,14 +45,14 @@ export function toRunEvents(
   naming: Naming,
   zeroUs: number,
 ): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
-  const { nodeAt, recurring = new Map<string, string>() } = naming;
-  if (recurring.size > MAX_CACHE_SIZE) recurring.clear();
+  const { nodeAt, cache = new Map<string, string>() } = naming;
+  if (cache.size > MAX_CACHE_SIZE) cache.clear();
   const withNodeNames = (message: string, node: string) => {
     const key = nodeAt === undefined ? message : `${node} ${message}`;
-    const cached = recurring.get(key);
+    const cached = cache.get(key);
     if (cached !== undefined) return cached;
     const text = replaceAddresses(message, naming, node);
-    if (!ID.test(message)) recurring.set(key, text);
+    if (!ID.test(message)) cache.set(key, text);
     return text;
   };
   const textOf = ({ event, message, node }: SimulationEvent) => {

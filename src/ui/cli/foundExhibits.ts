@@ -17,12 +17,12 @@ import { serveLab } from './serveLab.ts';
 /** Playback starts this long before the cause of a failure, so that the user sees it happen. */
 const LEAD_IN_MS = 500;
 
-function counterexampleInput({ finding, found, file }: SavedCounterexample): LabInput {
-  const [cause] = causesOf(finding.law, found);
-  const { name, statement, requirement } = finding.law;
+function counterexampleInput({ finding, counterexample, file }: SavedCounterexample): LabInput {
+  const [cause] = causesOf(finding.check, counterexample);
+  const { name, statement, requirement } = finding.check;
   const subject = requirement === null ? statement.replace(/\.$/, '') : name;
   const kind = finding.verdict === 'falsified' ? 'not so' : 'the worst run';
-  const base = ownExhibit(file === null ? found.prepared : prepare(file), found.seed);
+  const base = ownExhibit(file === null ? counterexample.prepared : prepare(file), counterexample.seed);
   const input = { ...base, title: `${subject}: ${kind}` };
   return cause === undefined ? input : { ...input, at: cause.at - LEAD_IN_MS };
 }
@@ -34,7 +34,7 @@ function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] 
   // The report on a deployment's built-in checks refers to saved files instead.
   if (plan.questions.length > 0) return [];
   const propertyByRun = new Map(
-    findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.law])),
+    findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.check])),
   );
   return [...propertyByRun].map(([run, property]) => {
     const { prepared, seed } = drawn(plan, run);

@@ -12,7 +12,7 @@ import type { ExplainableRun } from '../../input/recordings/dialects.ts';
 import { type Beat, beatsOf, remarksOf } from './beats.ts';
 
 export interface Story {
-  readonly beats: readonly Beat[];
+  readonly narration: readonly Beat[];
   readonly remarks: readonly string[];
   readonly figures: Figures;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
@@ -20,12 +20,12 @@ export interface Story {
 }
 
 export interface Showing extends Story {
-  readonly film: Trace;
+  readonly trace: Trace;
 }
 
 export function storyOf(prepared: PreparedRun, seed: number, document: RunDocument): Story {
   const explanation = explainRun(prepared, seed);
-  return { ...measured(document), beats: beatsOf(explanation, -LEAD_MS), remarks: remarksOf(explanation) };
+  return { ...measured(document), narration: beatsOf(explanation, -LEAD_MS), remarks: remarksOf(explanation) };
 }
 
 /** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
@@ -35,9 +35,9 @@ export function toldShowing(recording: ExplainableRun): Showing {
   const messages = messageTable([], [], 0, () => '');
   const explanation = explainDocument(recording);
   return {
-    film: { document, servers: {}, sentinels: {}, clients: {}, messages },
+    trace: { document, servers: {}, sentinels: {}, clients: {}, messages },
     ...measured(document),
-    beats: beatsOf(explanation, Number.NEGATIVE_INFINITY),
+    narration: beatsOf(explanation, Number.NEGATIVE_INFINITY),
     remarks: remarksOf(explanation),
   };
 }
@@ -48,8 +48,8 @@ const LEAD_IN_MS = 500;
  * Returns the default playback position: just before the cause of the first failover, or else before the
  * first fault.
  */
-export function openingOf({ phases, film }: Showing): number {
-  const { actions } = film.document;
+export function openingOf({ phases, trace }: Showing): number {
+  const { actions } = trace.document;
   const firstAt = phases?.startAt ?? actions.find(mayTakeAway)?.t ?? 0;
   return firstAt - LEAD_IN_MS;
 }
@@ -58,7 +58,7 @@ export function openingOf({ phases, film }: Showing): number {
 export function measured(document: RunDocument): Story {
   const failover = document.failovers.find(({ promotedAt }) => promotedAt !== null);
   return {
-    beats: [],
+    narration: [],
     remarks: [],
     figures: figuresOf(document),
     phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),

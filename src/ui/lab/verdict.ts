@@ -54,8 +54,8 @@ export interface Wait {
  * Returns the longest write outage if failure detection took at least half of it. Null otherwise, or if
  * writes never resumed.
  */
-export function longestWait({ figures, phases, film }: Showing): Wait | null {
-  const { clients, events, failovers, durationMs } = film.document;
+export function longestWait({ figures, phases, trace }: Showing): Wait | null {
+  const { clients, events, failovers, durationMs } = trace.document;
   const detect = phases?.phases.find(({ name }) => name === 'detect');
   const failover = failovers.find(({ promotedAt }) => promotedAt !== null);
   if (phases === null || detect === undefined || failover === undefined) return null;

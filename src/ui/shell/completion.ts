@@ -36,14 +36,14 @@ const ARGUMENT_COMPLETIONS: readonly (readonly [RegExp, readonly string[]])[] = 
   [/redis-cli .*\binfo $/i, ['clients', 'memory', 'persistence', 'replication', 'server', 'stats']],
 ];
 
-function candidatesAfter(before: string, { host: { site } }: Session): readonly string[] {
+function candidatesAfter(before: string, { host: { runtime } }: Session): readonly string[] {
   if (before === '') return [...Object.keys(OWN_COMMANDS), ...COMMANDS];
   if (/^when $/.test(before)) return eventNames();
   const next = ARGUMENT_COMPLETIONS.find(([pattern]) => pattern.test(before));
   if (next !== undefined) return next[1];
-  const { redis, sentinels } = site.deployment;
+  const { redis, sentinels } = runtime.deployment;
   const nodes = [...redis, ...sentinels].map(({ name }) => name);
-  return [...new Set([...site.containers.map(({ name }) => name), ...nodes, 'redis-cli'])];
+  return [...new Set([...runtime.containers.map(({ name }) => name), ...nodes, 'redis-cli'])];
 }
 
 /** Completer for Node's readline: returns the completions of the last word, and that word. */

@@ -17,11 +17,11 @@ export const LABEL_WIDTH = 18;
 
 interface DrillCase {
   /** Describes the fault, for the debrief. */
-  readonly was: (nodes: Nodes) => string;
+  readonly description: (nodes: Nodes) => string;
   /** Describes the fix, for the debrief. */
-  readonly cure: (nodes: Nodes) => string;
+  readonly fix: (nodes: Nodes) => string;
   readonly faults: (nodes: Nodes) => readonly Fault[];
-  readonly fits?: (nodes: Nodes) => boolean;
+  readonly isApplicable?: (nodes: Nodes) => boolean;
 }
 
 interface Nodes {
@@ -35,38 +35,38 @@ const sentinelMajority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor
 /** The typical cases of a troubleshooting guide. */
 const DRILL_CASES: readonly DrillCase[] = [
   {
-    was: ({ master }) => `${master}, the master, was killed`,
-    cure: ({ master, sentinels }) =>
+    description: ({ master }) => `${master}, the master, was killed`,
+    fix: ({ master, sentinels }) =>
       `start ${master} again${sentinels.length === 0 ? '' : ': once a replica has taken over, it joins as a replica'}`,
     faults: ({ master }) => [crash([master])],
   },
   {
-    was: ({ master }) =>
+    description: ({ master }) =>
       `${master}, the master, hung: it was frozen (SIGSTOP), as a stuck disk or machine does it`,
-    cure: ({ master }) => `restart ${master}`,
+    fix: ({ master }) => `restart ${master}`,
     faults: ({ master }) => [pause([master])],
   },
   {
-    was: (nodes) =>
+    description: (nodes) =>
       `${list(sentinelMajority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
-    cure: (nodes) =>
+    fix: (nodes) =>
       `start ${list(sentinelMajority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
     faults: (nodes) => [crash(sentinelMajority(nodes)), crash([nodes.master])],
-    fits: ({ sentinels }) => sentinels.length > 1,
+    isApplicable: ({ sentinels }) => sentinels.length > 1,
   },
   {
-    was: ({ replicas }) =>
+    description: ({ replicas }) =>
       `${list(replicas)}, all that followed the master, ${replicas.length === 1 ? 'was' : 'were'} killed`,
-    cure: ({ replicas }) => `start ${list(replicas)}`,
+    fix: ({ replicas }) => `start ${list(replicas)}`,
     faults: ({ replicas }) => [crash(replicas)],
-    fits: ({ replicas }) => replicas.length > 0,
+    isApplicable: ({ replicas }) => replicas.length > 0,
   },
   {
-    was: ({ replicas: [replica] }) =>
+    description: ({ replicas: [replica] }) =>
       `${replica} was given a wrong password for its master, and lost its link`,
-    cure: ({ replicas: [replica] }) => `CONFIG SET masterauth at ${replica}, or restart it`,
+    fix: ({ replicas: [replica] }) => `CONFIG SET masterauth at ${replica}, or restart it`,
     faults: ({ replicas: [replica] }) => [wrongMasterauth([replica!])],
-    fits: ({ replicas }) => replicas.length > 0,
+    isApplicable: ({ replicas }) => replicas.length > 0,
   },
 ];
 
@@ -92,37 +92,37 @@ export class Drill {
     this.#seed = seed;
   }
 
-  begin({ site }: DockerHost): void {
-    const { deployment, play } = site;
+  begin({ runtime }: DockerHost): void {
+    const { deployment, simulation } = runtime;
     const master = firstMaster(deployment);
     this.#nodes = {
       master,
       replicas: deployment.redis.filter(({ config }) => config.replicaof !== null).map(({ name }) => name),
       sentinels: deployment.sentinels.map(({ name }) => name),
     };
-    const applicable = DRILL_CASES.filter(({ fits }) => fits?.(this.#nodes) ?? true);
+    const applicable = DRILL_CASES.filter(({ isApplicable }) => isApplicable?.(this.#nodes) ?? true);
     this.#case = applicable[below(bitsOf(this.#seed, 'drill'), applicable.length)]!;
     for (const action of this.#case.faults(this.#nodes).flatMap(({ begin }) => begin)) {
-      const container = 'target' in action ? site.containerOf(action.target[0]!) : undefined;
-      if (action.do === 'pause' && container !== undefined) site.pause(container);
-      else play.do(action);
+      const container = 'target' in action ? runtime.containerOf(action.target[0]!) : undefined;
+      if (action.do === 'pause' && container !== undefined) runtime.pause(container);
+      else simulation.do(action);
     }
   }
 
-  isOver({ host }: Session): boolean {
-    return isHealthy(host.site.play.cluster, this.#nodes.master);
+  isResolved({ host }: Session): boolean {
+    return isHealthy(host.runtime.simulation.cluster, this.#nodes.master);
   }
 
   /** Formats the debrief: the fault, its fix, the time taken and the impact on clients. */
-  account(session: Session): string {
+  debrief(session: Session): string {
     const { lines, host, nowUs } = session;
-    const isResolved = this.isOver(session);
+    const isResolved = this.isResolved(session);
     const took = span(nowUs / 1000);
     const rows: readonly (readonly [string, string])[] = [
-      ['what it was', this.#case!.was(this.#nodes)],
-      ['what cures it', this.#case!.cure(this.#nodes)],
+      ['what it was', this.#case!.description(this.#nodes)],
+      ['what cures it', this.#case!.fix(this.#nodes)],
       ['your time', isResolved ? `${took} until all was in order` : `${took}, and it is not in order yet`],
-      ...host.site.play.document().clients.flatMap(clientImpactRows),
+      ...host.runtime.simulation.document().clients.flatMap(clientImpactRows),
       ['you typed', count(lines.length, 'command')],
     ];
     return rows

@@ -94,7 +94,7 @@ export class News {
     this.#readCount = this.#simulation.recorder.announcements.length;
   }
 
-  tell(paint: Paint): string[] {
+  readNew(paint: Paint): string[] {
     const { recorder, cluster, zeroUs } = this.#simulation;
     const fresh = recorder.announcements.slice(this.#readCount).filter(({ event }) => event in SENTENCES);
     this.skip();

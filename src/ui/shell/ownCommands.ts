@@ -18,7 +18,7 @@ function parseDurationUs(text: string | undefined): number | null {
 function wait(session: Session, [text]: readonly string[]): string {
   const us = parseDurationUs(text);
   if (us === null) return `wait ${text ?? ''}: a duration is expected, such as wait 10s\n`;
-  session.pass(us);
+  session.advance(us);
   return '';
 }
 
@@ -33,8 +33,8 @@ function when(session: Session, [text = '', node]: readonly string[]): string {
     const hint = suggestion(text, eventNames());
     return `when ${text}: an event is expected, such as when +switch-master${hint === '' ? '' : `; ${hint}`}\n`;
   }
-  const { site } = session.host;
-  const { announcements } = site.play.recorder;
+  const { runtime } = session.host;
+  const { announcements } = runtime.simulation.recorder;
   let checkedCount = announcements.length;
   let isFound = false;
   const hasOccurred = () => {
@@ -44,22 +44,22 @@ function when(session: Session, [text = '', node]: readonly string[]): string {
     checkedCount = announcements.length;
     return isFound;
   };
-  if (site.passUntil(hasOccurred, MAX_WAIT_MS)) return '';
+  if (runtime.advanceUntil(hasOccurred, MAX_WAIT_MS)) return '';
   return `no ${event} in ${setting(MAX_WAIT_MS)}\n`;
 }
 
 async function back(session: Session, [text]: readonly string[]): Promise<string> {
   const us = parseDurationUs(text);
   if (us === null) return `back ${text ?? ''}: a duration is expected, such as back 5s\n`;
-  if (session.opening.drill !== undefined) return 'There is no way back in a drill.\n';
-  const interruptedLine = await session.goBack(Math.max(0, session.nowUs - us));
+  if (session.options.drill !== undefined) return 'There is no way back in a drill.\n';
+  const interruptedLine = await session.rewind(Math.max(0, session.nowUs - us));
   const at = moment(session.nowUs / 1000);
   return interruptedLine === null ? `back at ${at}\n` : `back at ${at}, before: ${interruptedLine}\n`;
 }
 
 function why(session: Session): string {
-  const { seed, paint } = session.opening;
-  const { prepared, nowUs } = session.host.site.play;
+  const { seed, paint } = session.options;
+  const { prepared, nowUs } = session.host.runtime.simulation;
   const scenario = { ...prepared.scenario, durationUs: nowUs };
   const { findings, ...about } = explainRun({ ...prepared, scenario }, seed);
   const text = explanationText({ ...about, findings }, paint);
@@ -80,15 +80,15 @@ export const OWN_COMMANDS: Readonly<Record<string, OwnCommand>> = {
   save: {
     usage: 'save night.yaml',
     about: 'writes what was done as a scenario for sentinelsim run',
-    run: ({ opening, host }, [file]) =>
-      file === undefined ? 'save: a file is expected, such as save night.yaml\n' : opening.saved(host, file),
+    run: ({ options, host }, [file]) =>
+      file === undefined ? 'save: a file is expected, such as save night.yaml\n' : options.save(host, file),
   },
   help: { usage: 'help', about: 'this list', run: help },
   exit: {
     usage: 'exit',
     about: 'ends the shell (as Ctrl-D does)',
     run: (session) => {
-      session.isOver = true;
+      session.hasExited = true;
       return '';
     },
   },

@@ -23,7 +23,7 @@ export interface Opening {
   readonly seed: number;
   readonly paint: Paint;
   /** Saves the session as a scenario file and returns the message to print. */
-  saved(host: DockerHost, file: string): string;
+  save(host: DockerHost, file: string): string;
   readonly commands: Readonly<Record<string, OwnCommand>>;
   /** Set in a drill: injects a hidden fault at time zero. */
   readonly drill?: { begin(host: DockerHost): void };
@@ -37,21 +37,21 @@ interface HistoryEntry {
 }
 
 export class Session {
-  readonly opening: Opening;
+  readonly options: Opening;
   host: DockerHost;
-  news: News;
-  isOver = false;
+  eventFeed: News;
+  hasExited = false;
   #lines: HistoryEntry[] = [];
 
   constructor(options: Opening) {
-    this.opening = options;
+    this.options = options;
     this.host = options.open();
-    this.news = new News(this.host.site.play);
+    this.eventFeed = new News(this.host.runtime.simulation);
     options.drill?.begin(this.host);
   }
 
   get nowUs(): number {
-    return this.host.site.play.nowUs;
+    return this.host.runtime.simulation.nowUs;
   }
 
   get prompt(): string {
@@ -64,8 +64,8 @@ export class Session {
   }
 
   /** Advances simulated time, such as the user's thinking time between two lines. */
-  pass(us: number): void {
-    this.host.site.pass(us);
+  advance(us: number): void {
+    this.host.runtime.advance(us);
   }
 
   /** Runs a line and returns its output, followed by the cluster events that occurred meanwhile. */
@@ -80,24 +80,24 @@ export class Session {
 
   /** Formats the new cluster events. A drill hides them. */
   #newEventsText(): string {
-    if (this.opening.drill !== undefined) return '';
-    return this.news
-      .tell(this.opening.paint)
+    if (this.options.drill !== undefined) return '';
+    return this.eventFeed
+      .readNew(this.options.paint)
       .map((line) => `${line}\n`)
       .join('');
   }
 
   async #run(text: string): Promise<string> {
     const [name = '', ...args] = text.trim().split(/\s+/);
-    const builtin = lookUp(this.opening.commands, name);
+    const builtin = lookUp(this.options.commands, name);
     if (builtin !== undefined) return builtin.run(this, args);
-    const { stdout, stderr } = await this.host.shell.type(text);
-    this.host.site.pass(0);
-    const hint = hintFor(text, stderr, this.host.site);
+    const { stdout, stderr } = await this.host.shell.runInput(text);
+    this.host.runtime.advance(0);
+    const hint = hintFor(text, stderr, this.host.runtime);
     // Print stderr first, so that warnings precede the output that they concern.
     return (
       withNewline(stderr.replaceAll('\r', '')) +
-      withNewline(hint === '' ? '' : this.opening.paint.dim(`hint: ${hint}`)) +
+      withNewline(hint === '' ? '' : this.options.paint.dim(`hint: ${hint}`)) +
       withNewline(stdout.replaceAll('\r', ''))
     );
   }
@@ -106,11 +106,11 @@ export class Session {
    * Rewinds to `toUs` by replaying the history on a new host. If a command was running at that time, stops
    * just before the command and returns its text; otherwise returns null.
    */
-  async goBack(toUs: number): Promise<string | null> {
+  async rewind(toUs: number): Promise<string | null> {
     const lines = this.#lines;
-    this.host = this.opening.open();
-    this.news = new News(this.host.site.play);
-    this.opening.drill?.begin(this.host);
+    this.host = this.options.open();
+    this.eventFeed = new News(this.host.runtime.simulation);
+    this.options.drill?.begin(this.host);
     this.#lines = [];
     let interruptedLine: string | null = null;
     for (const line of lines) {
@@ -118,14 +118,14 @@ export class Session {
         if (line.fromUs < toUs && !/^(wait|when)\b/.test(line.text)) interruptedLine = line.text;
         break;
       }
-      this.pass(line.fromUs - this.nowUs);
+      this.advance(line.fromUs - this.nowUs);
       await this.#run(line.text);
       this.#lines.push(line);
     }
     const last = this.#lines.at(-1)?.toUs ?? 0;
     const interruptedFromUs = lines[this.#lines.length]?.fromUs ?? toUs;
-    this.pass(Math.max(last, interruptedLine === null ? toUs : interruptedFromUs) - this.nowUs);
-    this.news.skip();
+    this.advance(Math.max(last, interruptedLine === null ? toUs : interruptedFromUs) - this.nowUs);
+    this.eventFeed.skip();
     return interruptedLine;
   }
 }

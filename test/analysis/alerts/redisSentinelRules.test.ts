@@ -22,7 +22,7 @@ function simulateFaults(faults: readonly Fault[], forSec: number): Watched[] {
   const withHosts = { ...prepared, scenario: { ...prepared.scenario, deployment } };
   const setup = usualInstallation(deployment);
   return faultPlays(withHosts, faults, setup, forSec).map((run, index) => {
-    const data = { runs: [run], installation: setup, groups: book.groups, seed: SEED + index, looks: 1 };
+    const data = { runs: [run], installation: setup, groups: book.groups, seed: SEED + index, phaseCount: 1 };
     return watching(data)(0);
   });
 }

@@ -24,11 +24,11 @@ describe('examples/redis-ha', () => {
   });
 
   it('the recommended options give the predicted wait when they are applied', () => {
-    const { mend } = forecastOf('ioredis');
-    const [fixed] = forecastsFor('examples/redis-ha', `ioredis { ${mend!.text} }`)!.forecasts;
+    const { fix } = forecastOf('ioredis');
+    const [fixed] = forecastsFor('examples/redis-ha', `ioredis { ${fix!.text} }`)!.forecasts;
     const waits = Object.values(fixed!.outcomes).map(({ waitMs }) => waitMs);
-    expect(Math.max(...waits)).toBe(mend!.waitMs);
-    expect(fixed!.mend).toBeNull();
+    expect(Math.max(...waits)).toBe(fix!.waitMs);
+    expect(fixed!.fix).toBeNull();
   });
 
   it('a library has the same outcomes alone as together with other libraries', () => {
@@ -43,8 +43,8 @@ describe('examples/redis-ha', () => {
       asked,
       'go-redis { DialTimeout: 30s, ReadTimeout: 2s }',
     )!;
-    const { mend } = result.forecasts.find(({ library }) => library.like === 'go-redis')!;
-    expect(mend!.text).toBe('DialTimeout: time.Second');
+    const { fix } = result.forecasts.find(({ library }) => library.like === 'go-redis')!;
+    expect(fix!.text).toBe('DialTimeout: time.Second');
     const lines = applicationsText(result, createPaint(false));
     expect(lines).toContain(asked);
     expect(lines.filter(({ length }) => length > 100)).toEqual([]);

@@ -10,7 +10,7 @@ import { HOPELESS, type Setting, scenario } from './scenarios.ts';
 const SEEDS = [1, 2, 3, 4, 5];
 
 const masterCrashScenario = (setting: Setting) =>
-  scenario([{ at: '0s', kill: setting.watched ?? 'r1' }], { durationS: 40, ...setting });
+  scenario([{ at: '0s', kill: setting.monitoredNode ?? 'r1' }], { durationS: 40, ...setting });
 
 function countRunsWithFailover(setting: Setting): number {
   const prepared = masterCrashScenario(setting);

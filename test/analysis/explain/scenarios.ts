@@ -9,7 +9,7 @@ type Lines = Readonly<Record<string, readonly string[]>>;
 
 export interface Setting {
   /** The server that the Sentinels monitor as master. */
-  readonly watched?: string;
+  readonly monitoredNode?: string;
   /** The host in the `sentinel monitor` line. Default: the name of the monitored server. */
   readonly host?: string;
   readonly sentinels?: number;
@@ -30,8 +30,8 @@ export interface Setting {
  */
 export function scenario(timeline: readonly object[], setting: Setting = {}): PreparedRun {
   const {
-    watched = 'r1',
-    host = watched,
+    monitoredNode = 'r1',
+    host = monitoredNode,
     sentinels = 3,
     replicas = 2,
     quorum = 2,
@@ -137,7 +137,7 @@ export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Sett
   ],
   unreachable: [{ redis: everywhere('bind 127.0.0.1') }, {}, 'cannot reach it at r1:6379'],
   nowhere: [{ host: '127.0.0.1' }, {}, 'look for it at 127.0.0.1:6379'],
-  'watches-replica': [{ watched: 'r2' }, {}, 'it is a replica'],
+  'watches-replica': [{ monitoredNode: 'r2' }, {}, 'it is a replica'],
   'no-replica': [{ replicas: 0 }, { replicas: 1 }, 'no other server has its data'],
   'replicas-astray': [
     { redis: onReplicas('replicaof r9 6379') },

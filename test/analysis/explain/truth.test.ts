@@ -86,8 +86,8 @@ it('no quorum, sentinels dead: no attempt is predicted, and none happens', () =>
 it('S-SELECT-2, S-SELECT-3: the leader selects the best of the replicas reported as eligible', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
-      const { looks, document } = observeRun(OBSTACLES[name]!(), n);
-      for (const { event, view, t } of looks) {
+      const { observations, document } = observeRun(OBSTACLES[name]!(), n);
+      for (const { event, view, t } of observations) {
         const fit = view.replicas.filter(({ unfitness }) => unfitness === null);
         if (event === '-failover-abort-no-good-slave') expect(fit).toEqual([]);
         if (event !== '+selected-slave') continue;

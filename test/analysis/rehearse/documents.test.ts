@@ -44,8 +44,8 @@ const documents = readdirSync(FOLDER).flatMap((deployment) =>
 describe('each step gets the verdict listed in its .truth file', () => {
   test.each(documents)('$deployment/$file', async ({ deployment, truth, file }) => {
     const folder = `${FOLDER}/${deployment}`;
-    const { blocks } = await rehearse(`${folder}/${file}`, folder, {}, 1);
+    const { steps } = await rehearse(`${folder}/${file}`, folder, {}, 1);
     const expected = parseTruthFile(readFileSync(`${folder}/${truth}`, 'utf8'));
-    expect(expected.map((each) => ({ ...each, verdict: actualVerdict(blocks, each) }))).toEqual(expected);
+    expect(expected.map((each) => ({ ...each, verdict: actualVerdict(steps, each) }))).toEqual(expected);
   });
 });

@@ -9,7 +9,7 @@ const FILE = fileURLToPath(new URL('./checked/docker-compose.yml', import.meta.u
 function setUp() {
   const { shell } = openHost(prepare(FILE, { sentinelsOptional: true }), 1);
   const run = async (text: string) => {
-    const { stdout, stderr, exitCode } = await shell.type(text);
+    const { stdout, stderr, exitCode } = await shell.runInput(text);
     return { text: (stdout + stderr).trim(), exitCode };
   };
   const healthOf = async (name: string) =>

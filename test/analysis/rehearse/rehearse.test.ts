@@ -20,8 +20,8 @@ const codeBlock = (text: string) => `\`\`\`bash\n${text}\n\`\`\`\n`;
 async function verdictsOf(...texts: readonly string[]) {
   const file = join(folder, 'document.md');
   writeFileSync(file, texts.join('\n'));
-  const { blocks } = await rehearse(file, SHOP, {}, 1);
-  return blocks.map(({ verdict }) => verdict);
+  const { steps } = await rehearse(file, SHOP, {}, 1);
+  return steps.map(({ verdict }) => verdict);
 }
 
 describe('hostile runbooks', () => {
@@ -105,8 +105,8 @@ describe('the example runbook', () => {
   });
 
   test('the failover test script passes', async () => {
-    const { blocks } = await rehearse(join(EXAMPLE, 'test_redis_failover.sh'), EXAMPLE, {}, 1);
-    expect(blocks.filter(({ verdict }) => verdict === 'wrong')).toEqual([]);
-    expect(blocks.filter(({ verdict }) => verdict === 'ok')).toHaveLength(8);
+    const { steps } = await rehearse(join(EXAMPLE, 'test_redis_failover.sh'), EXAMPLE, {}, 1);
+    expect(steps.filter(({ verdict }) => verdict === 'wrong')).toEqual([]);
+    expect(steps.filter(({ verdict }) => verdict === 'ok')).toHaveLength(8);
   });
 });

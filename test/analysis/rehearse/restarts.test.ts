@@ -10,14 +10,14 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 const FILE = fileURLToPath(new URL('./restarting/docker-compose.yml', import.meta.url));
 
 function setUp() {
-  const { shell, site } = openHost(prepare(FILE, { sentinelsOptional: true }), 1);
+  const { shell, runtime } = openHost(prepare(FILE, { sentinelsOptional: true }), 1);
   const run = async (text: string) => {
-    const { stdout, stderr } = await shell.type(text);
+    const { stdout, stderr } = await shell.runInput(text);
     return (stdout + stderr).trim();
   };
   const inspect = (name: string, field: string) => run(`docker inspect -f '{{${field}}}' ${name}`);
   /** Kills the process without Docker, as the kernel or a user on the host would. */
-  const killFromOutside = (name: string) => site.do({ do: 'kill', target: [name] });
+  const killFromOutside = (name: string) => runtime.do({ do: 'kill', target: [name] });
   return { run, inspect, killFromOutside };
 }
 

@@ -9,9 +9,9 @@ export const EXAMPLE = 'examples/redis-ha';
 export function asked(vary: readonly string[], overrides: Partial<Question> = {}): Question {
   return {
     question: null,
-    places: [{ path: EXAMPLE, reading: {} }],
+    sources: [{ path: EXAMPLE, reading: {} }],
     dimensions: vary.map((text) => readDimension(text, [])!),
-    named: [],
+    namedVariants: [],
     faults: null,
     require: [],
     application: null,

@@ -47,7 +47,7 @@ test.each([
 ])('3 Sentinels, quorum 2, without %s and %s: failover possible: %s', (one, other, canFailOver) => {
   const { failures, topology } = failuresWith(new Map());
   const failure = failures.find((each) => namesOf(each).sort().join() === [one, other].sort().join())!;
-  expect(remainsOf(failure, topology.deployment).canReplace).toBe(canFailOver);
+  expect(remainsOf(failure, topology.deployment).canFailOver).toBe(canFailOver);
 });
 
 test('2 masters on one set of Sentinels: each is analyzed with its own replicas', () => {

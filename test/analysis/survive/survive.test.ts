@@ -37,7 +37,7 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
 
   test('every failure is in exactly one row, and fatal rows come first', async () => {
     const { lines, one, two } = await exampleSurvival();
-    expect(lines.flatMap(({ losses }) => losses)).toHaveLength(one.all + two.all);
+    expect(lines.flatMap(({ failures }) => failures)).toHaveLength(one.all + two.all);
     const marks = lines.map(({ isSurvived }) => isSurvived);
     expect(marks).toEqual([...marks].sort((a, b) => Number(a) - Number(b)));
   });
@@ -92,7 +92,7 @@ test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot
   const { lines, change } = await survivalOf(file);
   const master = lines.find(({ what }) => what.includes('the master'))!;
   // Double failures that include the master do not count towards the row's figures.
-  expect(master.fate.runs).toBeLessThan(master.losses.length);
-  expect(master.fate).toMatchObject({ replaced: master.fate.runs, stuck: master.fate.runs });
+  expect(master.summary.runs).toBeLessThan(master.failures.length);
+  expect(master.summary).toMatchObject({ replaced: master.summary.runs, stuck: master.summary.runs });
   expect(change!.text).toBe('Set the same masterauth on all servers');
 });

@@ -25,11 +25,11 @@ async function runChecks(shape: Shape) {
     timeMs: null,
     processes: 1,
     worker: new URL('file:///nowhere'),
-    judgeLaws,
+    evaluateProperties: judgeLaws,
     progress: () => {},
   };
   const summary = await search(plan, options, new AbortController().signal);
-  const findingOf = (name: string) => summary.findings.find(({ law }) => law.name === name)!;
+  const findingOf = (name: string) => summary.findings.find(({ check }) => check.name === name)!;
   return { findingOf, text: answersText(summary, [], plan, createPaint(false)) };
 }
 

@@ -58,7 +58,7 @@ it('the totals do not depend on the order of the runs', () => {
   const sums = (outcomes: readonly RunOutcome[]) => {
     const tallies = talliesOf(outcomes);
     const percentiles = [1, 50, 99, 100].map((percent) => tallies.percentile(0, percent));
-    return [tallies.of(0), percentiles, tallies.smallestBeyond(0, 1), tallies.broken];
+    return [tallies.of(0), percentiles, tallies.smallestBeyond(0, 1), tallies.violatedChecks];
   };
   const shuffled = arbitraryOutcomes.chain((outcomes) =>
     fc.tuple(fc.constant(outcomes), fc.shuffledSubarray(outcomes, { minLength: outcomes.length })),

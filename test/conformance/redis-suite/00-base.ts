@@ -12,7 +12,7 @@ import {
 
 export const base: Unit = {
   name: '00-base',
-  promises: {
+  checks: {
     'the Sentinels have discovered each other and the replicas (init-tests.tcl)': (run) => {
       expect(masterFields(run, -1, 'num-other-sentinels')).toEqual(Array(5).fill('4'));
       expect(masterFields(run, -1, 'num-slaves')).toEqual(Array(5).fill('4'));

@@ -6,7 +6,7 @@ const ADDRESS = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
 
 export const confUpdate: Unit = {
   name: '01-conf-update',
-  promises: {
+  checks: {
     'a failover succeeds with one of five Sentinels down': (run) => {
       expect(answers(run, 50, ADDRESS)).toHaveLength(4);
       expect(addressKnown(run, 50)).not.toBe(addressKnown(run, -1));

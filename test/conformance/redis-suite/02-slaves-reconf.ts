@@ -4,7 +4,7 @@ import { addressKnown, allFollow, answer, masterFields, type Unit } from './unit
 
 export const slavesReconf: Unit = {
   name: '02-slaves-reconf',
-  promises: {
+  checks: {
     'initially the replicas replicate from the master': (run) => allFollow(run, -1, 'r1'),
 
     'after a failover, the replicas and the old master replicate from the new master': (run) => {

@@ -23,7 +23,7 @@ function expectAllConnected(run: RunDocument, atS: number): void {
 
 export const runtimeReconf: Unit = {
   name: '03-runtime-reconf',
-  promises: {
+  checks: {
     'every Sentinel is connected to all servers': (run) => expectAllConnected(run, -1),
 
     'a Sentinel that starts without the new password stays disconnected': (run) => {

@@ -4,7 +4,7 @@ import { addressKnown, allFollow, eventsIn, type Unit } from './unit.ts';
 
 export const slaveSelection: Unit = {
   name: '04-slave-selection',
-  promises: {
+  checks: {
     'the failover is aborted if all replicas have priority 0 (S-SELECT-2)': (run) => {
       expect(eventsIn(run, '-failover-abort-no-good-slave', 0, 12)).toHaveLength(1);
       expect(addressKnown(run, 12)).toBe(addressKnown(run, -1));

@@ -4,7 +4,7 @@ import { addressKnown, allFollow, answer, namedMasterIsOne, type Unit } from './
 
 export const manual: Unit = {
   name: '05-manual',
-  promises: {
+  checks: {
     'SENTINEL FAILOVER is accepted, and every Sentinel learns of the new master (S-FORCE-1)': (run) => {
       expect(answer(run, 0, 's1', 'SENTINEL FAILOVER mymaster')).toBe('OK');
       expect(addressKnown(run, 10)).not.toBe(addressKnown(run, -1));

@@ -7,7 +7,7 @@ const OK_REPLY = 'OK 5 usable Sentinels. Quorum and failover authorization can b
 
 export const ckquorum: Unit = {
   name: '06-ckquorum',
-  promises: {
+  checks: {
     'each of five Sentinels counts five usable Sentinels (S-CMD-CKQ-1)': (run) =>
       allAnswer(run, -1, CKQUORUM, OK_REPLY),
 

@@ -15,7 +15,7 @@ function expectDownThenUp(run: RunDocument, downS: number, upS: number): void {
 
 export const downConditions: Unit = {
   name: '07-down-conditions',
-  promises: {
+  checks: {
     'initially the master is up': (run) => expect(flagsAt(run, 4)).toBe('master'),
 
     'a paused master is marked as down (S-SDOWN-1)': (run) => expectDownThenUp(run, 9, 14),

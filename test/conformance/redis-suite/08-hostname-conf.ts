@@ -14,7 +14,7 @@ function reportedAddresses(run: RunDocument, atS: number): string[] {
 
 export const hostnameConf: Unit = {
   name: '08-hostname-conf',
-  promises: {
+  checks: {
     'with announce-hostnames yes, master and replicas are reported by hostname (S-HOST-7)': (run) => {
       expect([...new Set(reportedAddresses(run, -1))].sort()).toEqual(['r1', 'r2', 'r3', 'r4', 'r5']);
     },

@@ -7,7 +7,7 @@ const SET = 'SENTINEL CONFIG SET';
 
 export const aclSupport: Unit = {
   name: '09-acl-support',
-  promises: {
+  checks: {
     'a Sentinel with wrong credentials loses the quorum (S-LINK-12)': (run) => {
       expect(answer(run, -1, 's2', CKQUORUM)).toMatch(/^OK 5 usable/);
       expect(answer(run, 10, 's2', CKQUORUM)).toMatch(/^NOQUORUM 1 usable/);

@@ -12,7 +12,7 @@ function expectReplicaCount(run: RunDocument, atS: number, count: number): void 
 
 export const replicaPriority: Unit = {
   name: '10-replica-priority',
-  promises: {
+  checks: {
     'replica-announced accepts only yes and no': (run) => {
       for (const value of ['yes', 'no']) expect(answer(run, -2, 'r2', `${SET} ${value}`)).toBe('OK');
       for (const value of ['321', 'a3b2c1']) {

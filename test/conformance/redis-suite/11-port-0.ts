@@ -4,7 +4,7 @@ import { answer, masterField, masterFields, type Unit } from './unit.ts';
 
 export const portZero: Unit = {
   name: '11-port-0',
-  promises: {
+  checks: {
     'a Sentinel with a new id replaces its old entry, so the Sentinel count is unchanged (S-HELLO-7)': (
       run,
     ) => {

@@ -4,7 +4,7 @@ import { addressKnown, allFollow, answer, namedMasterIsOne, type Unit } from './
 
 export const masterReboot: Unit = {
   name: '12-master-reboot',
-  promises: {
+  checks: {
     'the master restarts immediately and is loading': (run) =>
       expect(answer(run, 2, 'r1', 'PING')).toMatch(/^LOADING/),
 

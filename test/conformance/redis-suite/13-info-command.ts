@@ -21,7 +21,7 @@ function expectInfo(run: RunDocument, atS: number, command: string, { has, lacks
 
 export const infoCommand: Unit = {
   name: '13-info-command',
-  promises: {
+  checks: {
     'INFO with no section, all, default or everything returns only Sentinel sections (S-CMD-INFO)': (run) => {
       for (const command of ['INFO', 'INFO all', 'INFO default', 'INFO everything']) {
         expectInfo(run, 0, command, EVERYTHING);

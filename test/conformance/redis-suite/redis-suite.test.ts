@@ -58,7 +58,7 @@ function checkAll(path: string, runs: readonly RunDocument[], check: (run: RunDo
   }
 }
 
-describe.each(UNITS)('$name', ({ name, promises }) => {
+describe.each(UNITS)('$name', ({ name, checks }) => {
   const path = `${FOLDER}/${name}.yaml`;
   let cachedRuns: readonly RunDocument[] | null = null;
   const runs = () => (cachedRuns ??= simulateAll(path));
@@ -70,7 +70,7 @@ describe.each(UNITS)('$name', ({ name, promises }) => {
     });
   });
 
-  test.each(Object.entries(promises))('%s', (_, check) => checkAll(path, runs(), check));
+  test.each(Object.entries(checks))('%s', (_, check) => checkAll(path, runs(), check));
 });
 
 test('every scenario file in the folder has a list of checks', () => {

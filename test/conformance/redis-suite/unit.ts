@@ -11,7 +11,7 @@ import type { RespJson, RunDocument, RunEvent } from '../../../src/domain/docume
  */
 export interface Unit {
   readonly name: string;
-  readonly promises: Readonly<Record<string, (run: RunDocument) => void>>;
+  readonly checks: Readonly<Record<string, (run: RunDocument) => void>>;
 }
 
 export interface Answer {

@@ -20,7 +20,7 @@ function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
     const { script, ...overrides } = typeof entry === 'string' ? { script: entry } : entry;
     const [address] = addresses.get(name)!;
     return {
-      site: { ...ALONE, name, service: name, machine: name, addresses: [address!], ...overrides },
+      placement: { ...ALONE, name, service: name, machine: name, addresses: [address!], ...overrides },
       hostname: name,
       address: address!,
       fullName: `lab-${name}-1.default`,

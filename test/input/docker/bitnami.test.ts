@@ -24,7 +24,7 @@ function start(
   const folder = writeFiles(files);
   const [started] = startContainers([
     {
-      site: ALONE,
+      placement: ALONE,
       hostname: 'c0ffee',
       address: '172.18.0.5',
       fullName: 'lab-r2-1.default',

@@ -37,7 +37,7 @@ function container(words: readonly string[], options: ContainerOptions = {}): Co
   const image = { ...IMAGE, ...options.image };
   const { layer, left } = buildImage(image);
   return {
-    site: ALONE,
+    placement: ALONE,
     hostname: 'c0ffee',
     address: '172.18.0.2',
     fullName: 'lab-r2-1.default',

@@ -20,7 +20,7 @@ function importWithSkew(log: string, aheadMs: number, offsets: Readonly<Record<s
         : text.replace(/ (\d\d):(\d\d):(\d\d)\.(\d{3}) /g, (...parts) => shiftTimestamp(parts, aheadMs)),
   }));
   return importLogs(shifted, {
-    given: new Map(),
+    userNames: new Map(),
     zoneMin: null,
     offsetsMs: new Map(Object.entries(offsets)),
     window,
@@ -72,7 +72,7 @@ test('warns about a log whose clock jumps backwards', () => {
   const mixed = [...lines.slice(20), ...lines.slice(0, 20)].join('\n');
   const window = () => ({ zeroMs: null, from: null, to: null, failover: null });
   const { warnings } = importLogs([{ path: log.path, text: mixed }], {
-    given: new Map(),
+    userNames: new Map(),
     zoneMin: null,
     offsetsMs: new Map(),
     window,

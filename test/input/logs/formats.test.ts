@@ -6,7 +6,7 @@ const SDOWN = '1:X 12 Jan 2026 10:00:00.123 # +sdown master mymaster 10.0.0.2 63
 
 function importText(text: string, path = 'all.log') {
   const window = () => ({ zeroMs: null, from: null, to: null, failover: null });
-  return importLogs([{ path, text }], { given: new Map(), zoneMin: null, offsetsMs: new Map(), window });
+  return importLogs([{ path, text }], { userNames: new Map(), zoneMin: null, offsetsMs: new Map(), window });
 }
 
 describe('log line prefixes', () => {
@@ -98,8 +98,8 @@ describe('one file with the lines of several containers', () => {
   });
 
   it('reports unrecognised and unstamped lines with their positions', () => {
-    const { strange, unstamped } = importText(text);
-    expect(strange).toEqual([
+    const { unrecognised, unstamped } = importText(text);
+    expect(unrecognised).toEqual([
       { at: { file: 'all.log', line: 6, column: 1 }, text: 'a line that nobody knows' },
     ]);
     expect(unstamped.map(({ at }) => at.line)).toEqual([3]);
@@ -135,7 +135,7 @@ describe('event messages', () => {
     ['M', 'DB saved on disk', ['saved-rdb', '']],
     ['C', 'DB saved on disk', undefined],
   ])('from redis-server with role %s: %s', (role, text, expected) => {
-    const { document, strange } = importText(
+    const { document, unrecognised } = importText(
       [
         's1 | 1:X 12 Jan 2026 10:00:00.000 # +monitor master mymaster 10.0.0.2 6379 quorum 1',
         `r1 | 1:${role} 12 Jan 2026 10:00:01.000 * ${text}`,
@@ -145,7 +145,7 @@ describe('event messages', () => {
       .filter(({ node }) => node === 'r1')
       .map(({ event, message }) => [event, message]);
     expect(events[0]).toEqual(expected);
-    expect(strange).toEqual([]);
+    expect(unrecognised).toEqual([]);
   });
 
   it('keep the name of a Sentinel whose address changes', () => {

@@ -18,7 +18,7 @@ function filesOf(folder: string): LogFile[] {
 
 function importFiles(files: readonly LogFile[], options: Partial<ImportOptions> = {}) {
   const window = () => ({ zeroMs: null, from: null, to: null, failover: null });
-  return importLogs(files, { given: new Map(), zoneMin: null, offsetsMs: new Map(), window, ...options });
+  return importLogs(files, { userNames: new Map(), zoneMin: null, offsetsMs: new Map(), window, ...options });
 }
 
 const failover = (number: number) => () => ({ zeroMs: null, from: null, to: null, failover: number });
@@ -50,8 +50,8 @@ describe('logs of a real deployment on three hosts: 1 master, 2 replicas, 3 Sent
   });
 
   it('identifies each server by its laddr and each Sentinel by its id', () => {
-    const { nodes, absent, warnings, strange } = importFiles(threeHosts);
-    expect(nodes.map(({ name, known }) => [name, known.map((key) => key.slice(0, 15))])).toEqual([
+    const { nodes, absent, warnings, unrecognised } = importFiles(threeHosts);
+    expect(nodes.map(({ name, keys }) => [name, keys.map((key) => key.slice(0, 15))])).toEqual([
       ['redis-1', ['127.0.6.1:16379']],
       ['redis-2', ['127.0.6.2:16379']],
       ['redis-3', ['127.0.6.3:16379']],
@@ -59,7 +59,7 @@ describe('logs of a real deployment on three hosts: 1 master, 2 replicas, 3 Sent
       ['sentinel-2', ['fd23ff1ec32e1e5']],
       ['sentinel-3', ['3d65e0ef64a6e95']],
     ]);
-    expect([absent, warnings, strange]).toEqual([[], [], []]);
+    expect([absent, warnings, unrecognised]).toEqual([[], [], []]);
   });
 
   it('replaces addresses and ids with node names in every message', () => {
@@ -125,7 +125,7 @@ describe('logs of a real deployment on three hosts: 1 master, 2 replicas, 3 Sent
   it('names a node without a log by its address, unless the user gives a name', () => {
     const files = threeHosts.filter(({ path }) => path.startsWith('sentinel-2'));
     const { document, absent } = importFiles(files, {
-      given: new Map([
+      userNames: new Map([
         ['127.0.6.2:16379', 'blue'],
         ['127.0.6.1', 'red'],
         ['127.0.6.11', 'watcher'],

@@ -18,7 +18,7 @@ function importSimulationLogs(simulation: Simulation) {
   const files = names.map((name) => ({ path: `${name}.log`, text: logOf(simulation, name).join('\n') }));
   const zeroMs = unixUs(simulation.zeroUs + world.state.machines[0]!.clockOffsetUs) / 1000;
   return importLogs(files, {
-    given: new Map([...nameByAddress].map(([address, name]) => [`${address}:6379`, name])),
+    userNames: new Map([...nameByAddress].map(([address, name]) => [`${address}:6379`, name])),
     zoneMin: null,
     offsetsMs: new Map(),
     window: () => ({ zeroMs, from: null, to: null, failover: null }),
@@ -67,7 +67,7 @@ test('1 master, 2 replicas, 3 Sentinels: importing the logs of a run reproduces 
       simulation.runTo();
       const document = simulation.document();
       const result = importSimulationLogs(simulation);
-      expect(result.strange).toEqual([]);
+      expect(result.unrecognised).toEqual([]);
       expect(eventsByNode(result.document.events)).toEqual(eventsByNode(document.events));
       const outcomes = (attempts: typeof document.failovers) =>
         attempts.map(({ epoch, leader, from, to, outcome }) => ({ epoch, leader, from, to, outcome }));

@@ -10,7 +10,7 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const coverage = ruleCoverage(ROOT);
 
 test('every rule is implemented and tested, or declared unmodelled; every quirk is tested', () => {
-  expect(coverage.faults).toEqual([]);
+  expect(coverage.problems).toEqual([]);
   expect(coverage.rows.length).toBe(395);
   expect(coverage.quirks).toBe(25);
 });
@@ -86,7 +86,7 @@ describe('coverage problems', () => {
     unmodelled: new Map([['S-VOTE-3', 'because']]),
     inPart: new Map(),
   };
-  const problemsWith = (change: Partial<Evidence>) => judge(catalogue, { ...complete, ...change }).faults;
+  const problemsWith = (change: Partial<Evidence>) => judge(catalogue, { ...complete, ...change }).problems;
 
   test('reports nothing when coverage is complete', () => {
     expect(problemsWith({})).toEqual([]);

@@ -57,7 +57,7 @@ test('simulated time advances during a command, and a command that blocks foreve
   expect(runCli(simulation, 'redis-master', 'BLPOP q 2').stdout).toBe('\n');
   expect(simulation.nowUs).toBeGreaterThan(2_000_000);
   expect(simulation.nowUs).toBeLessThan(2_200_000);
-  expect(runCli(simulation, 'redis-master', 'BLPOP q 0', { patienceMs: 5000 }).exitCode).toBe(130);
+  expect(runCli(simulation, 'redis-master', 'BLPOP q 0', { timeoutMs: 5000 }).exitCode).toBe(130);
   expect(simulation.nowUs).toBeLessThan(7_300_000);
 });
 

@@ -36,8 +36,8 @@ test('a recording has a narration but no messages', () => {
   const input = documentExhibit('test/conformance/fixtures/master-kill.json', null);
   if (input.prepared !== null) throw new Error('a recording cannot be played');
   const runView = toldShowing(input.told);
-  expect(runView.film.messages.sentAt).toHaveLength(0);
-  expect(runView.beats.length).toBeGreaterThan(10);
+  expect(runView.trace.messages.sentAt).toHaveLength(0);
+  expect(runView.narration.length).toBeGreaterThan(10);
   expect(openingOf(runView)).toBe(-500);
 });
 

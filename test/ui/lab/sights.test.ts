@@ -30,29 +30,29 @@ import { OBSTACLES, WAITS } from '../../analysis/explain/scenarios.ts';
 const SURPRISES = 'examples/surprises';
 
 interface Probe {
-  readonly play: Simulation;
-  readonly film: Trace;
+  readonly simulation: Simulation;
+  readonly trace: Trace;
   readonly node: string;
   readonly t: number;
 }
 
 type LabelCheck = (probe: Probe, captures: readonly string[]) => boolean;
 
-const statusOf = ({ play: simulation, node }: Probe) => processOf(simulation.cluster, node).status;
+const statusOf = ({ simulation, node }: Probe) => processOf(simulation.cluster, node).status;
 /** A paused process keeps its role, so only running ones are checked. */
 const isRole =
   (role: 'master' | 'replica'): LabelCheck =>
   (probe) =>
     statusOf(probe) !== 'running' ||
-    probe.play.look(probe.node).some((view) => 'role' in view && view.role === role);
+    probe.simulation.look(probe.node).some((view) => 'role' in view && view.role === role);
 const replicatesFrom =
   (link: 'up' | 'down'): LabelCheck =>
-  ({ play: simulation, node }, [master]) =>
+  ({ simulation, node }, [master]) =>
     simulation
       .look(node)
       .some((view) => 'role' in view && view.master === master && (view.link === 'up') === (link === 'up'));
 const isReceivingStream: LabelCheck = (probe, captures) => {
-  const { cluster } = probe.play;
+  const { cluster } = probe.simulation;
   const [master, replica] = [captures[0]!, probe.node].map((name) => processOf(cluster, name));
   const isReachable = isOpen(cluster.world.state.network, master!.machine, replica!.machine);
   return replicatesFrom('up')(probe, captures) && master!.status === 'running' && isReachable;
@@ -61,10 +61,10 @@ const isMaster =
   (isRefusing: boolean): LabelCheck =>
   (probe) =>
     isRole('master')(probe, []) &&
-    (whyWritesRefused(processOf(probe.play.cluster, probe.node).state as RedisState) !== null) === isRefusing;
+    (whyWritesRefused(processOf(probe.simulation.cluster, probe.node).state as RedisState) !== null) === isRefusing;
 const sentinelSees =
   (flag: string | null): LabelCheck =>
-  ({ play: simulation, node }, [host]) =>
+  ({ simulation, node }, [host]) =>
     simulation
       .look(node)
       .some(
@@ -73,10 +73,10 @@ const sentinelSees =
           (host === undefined || view.master === host) &&
           (flag === null || view.flags.includes(flag)),
       );
-const recordOf = ({ play: simulation, node }: Probe) =>
+const recordOf = ({ simulation, node }: Probe) =>
   processOf(simulation.cluster, node).state as WriteRecord;
 const isConnected: LabelCheck = (probe, [server]) =>
-  notedIn(probe.play.cluster)(recordOf(probe).connectedTo, probe.node) === server;
+  notedIn(probe.simulation.cluster)(recordOf(probe).connectedTo, probe.node) === server;
 /** Allows 300 ms beyond the write interval: a due write takes some time, but less than counts as a gap. */
 const isWriting: LabelCheck = (probe, captures) =>
   isConnected(probe, captures) && msSinceLastAck(probe) <= (recordOf(probe).writeUs ?? 0) / 1000 + 300;
@@ -84,7 +84,7 @@ const isWriting: LabelCheck = (probe, captures) =>
 /**
  * Checks that no PING reply from the server arrived in the stated period, with margins for replies in flight.
  */
-const isSilent: LabelCheck = ({ film: trace, node, t }, [host, time]) => {
+const isSilent: LabelCheck = ({ trace, node, t }, [host, time]) => {
   const { names, from, to, kind, sentAt, answeredAfter } = trace.messages;
   const since = t - Number.parseFloat(time!) * 1000;
   const PING = 0;
@@ -100,7 +100,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^dead$/, (probe) => statusOf(probe) === 'down'],
   [
     /^since (.+)$/,
-    ({ film: trace, node }, [time]) => {
+    ({ trace, node }, [time]) => {
       const { actions, events } = trace.document;
       const ends = [
         ...actions.filter(({ args }) => args.flat().includes(node)),
@@ -126,7 +126,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^ODOWN: \d+ of \d+ agree$/, sentinelSees('o_down')],
   [
     /^voted for (\S+), epoch (\d+)$/,
-    ({ film: trace, node, t }, [candidate, epoch]) =>
+    ({ trace, node, t }, [candidate, epoch]) =>
       trace.document.events.some(
         (event) =>
           event.t <= t &&
@@ -143,7 +143,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   ],
   [
     /^TILT: only watches$/,
-    ({ film: trace, node, t }) =>
+    ({ trace, node, t }) =>
       trace.document.events.some((event) => event.node === node && event.event === '+tilt' && event.t <= t),
   ],
   [/^writes to (\S+)$/, isWriting],
@@ -160,7 +160,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
 
 /** Returns the time in ms since the client's last acknowledged write. */
 function msSinceLastAck(probe: Probe): number {
-  return (probe.play.cluster.world.nowUs - (recordOf(probe).ackedAtUs.at(-1) ?? 0)) / 1000;
+  return (probe.simulation.cluster.world.nowUs - (recordOf(probe).ackedAtUs.at(-1) ?? 0)) / 1000;
 }
 
 function labelsOf({ head, detail }: Sight, node: string): string[] {
@@ -203,7 +203,7 @@ function falseLabels({ prepared, seed }: ArbitraryRun, fraction: number): string
   );
   do {
     unconfirmed = unconfirmed.filter(
-      ({ node, text }) => !isLabelTrue({ play: simulation, film: trace, node, t }, text),
+      ({ node, text }) => !isLabelTrue({ simulation, trace, node, t }, text),
     );
   } while (unconfirmed.length > 0 && simulation.nowUs <= t * 1000 && simulation.step());
   return unconfirmed.map(({ node, text }) => `${node} at ${t} with seed ${seed}: ${text}`);

@@ -6,7 +6,7 @@ import { longestWait } from '../../../src/ui/lab/verdict.ts';
 
 function outageOf(path: string, seed: number) {
   const trace = filmOf(prepare(path), seed);
-  return { wait: longestWait({ film: trace, ...measured(trace.document) }), ...trace.document };
+  return { wait: longestWait({ trace, ...measured(trace.document) }), ...trace.document };
 }
 
 test('1 master, 2 replicas, 3 Sentinels: most of the write downtime passes before any Sentinel marks the master as down', () => {

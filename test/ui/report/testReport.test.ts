@@ -16,22 +16,22 @@ const PATH = 'test/properties/counterexamples/no-lost-write.yaml';
 const prepared = prepare(PATH);
 const tally: LawTally = { witnesses: 40, violations: 0, first: null, smallest: null, tightest: null };
 
-function propertyCheck(name: string): Finding['law'] {
+function propertyCheck(name: string): Finding['check'] {
   const property = propertyNamed(name);
   return { name, statement: property.statement, property, requirement: null };
 }
 
-function requirementCheck(text: string): Finding['law'] {
+function requirementCheck(text: string): Finding['check'] {
   const [read] = readRequirements([text], prepared.scenario.deployment, ['pinned']);
   return { name: text, statement: 'required', property: null, requirement: read! };
 }
 
 function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding {
   return {
-    law: propertyCheck(name),
+    check: propertyCheck(name),
     verdict: 'held',
     tally,
-    ranked: null,
+    atPercentile: null,
     median: null,
     worst: null,
     counterexample: null,
@@ -39,16 +39,16 @@ function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding 
   };
 }
 
-function failedFinding(check: Finding['law'], violation: string, overrides: Partial<Finding> = {}): Finding {
+function failedFinding(check: Finding['check'], violation: string, overrides: Partial<Finding> = {}): Finding {
   const first = { index: 3, faults: 2, violation };
   return {
-    law: check,
+    check,
     verdict: 'falsified',
     tally: { ...tally, violations: 2, first, smallest: first },
-    ranked: null,
+    atPercentile: null,
     median: null,
     worst: null,
-    counterexample: { law: 0, index: 3, seed: SEED + 3, violation, shrinks: 7, prepared },
+    counterexample: { checkIndex: 0, index: 3, seed: SEED + 3, violation, shrinks: 7, prepared },
     ...overrides,
   };
 }
@@ -67,7 +67,7 @@ function searchOf(findings: readonly Finding[]): Search {
 
 function saved(finding: Finding, replayArgs: readonly string[], file: string | null): SavedCounterexample {
   const explainArgs = ['sentinelsim', 'explain', file ?? PATH, '--seed', '103'];
-  return { finding, found: finding.counterexample!, file, again: replayArgs, explain: explainArgs };
+  return { finding, counterexample: finding.counterexample!, file, replayArgs, explainArgs };
 }
 
 const fileOf = (name: string) => `out/counterexample-${name}.yaml`;
@@ -78,7 +78,7 @@ const slow = failedFinding(requirementCheck('failover within 2s'), 'observed 3.1
 const ranked = { value: 5_250, index: 9, of: 40 };
 const percentile = failedFinding(requirementCheck('p99 downtime within 5s'), 'observed 11.3 s', {
   tally,
-  ranked,
+  atPercentile: ranked,
 });
 const masters = failedFinding(propertyCheck('one-writable-master'), 'r1 and r2 both take writes');
 

@@ -8,7 +8,7 @@ const UNSAVED = { r1: ['save ""'], r2: ['save ""'], r3: ['save ""'] };
 
 /** The report of a run in which the master crashes at 5 s and restarts at `restartAt`, without its data. */
 function reportAfterRestart(setting: Setting, restartAt: string): string {
-  const master = setting.watched ?? 'r1';
+  const master = setting.monitoredNode ?? 'r1';
   const redis = Object.fromEntries(
     Object.entries(UNSAVED).map(([name, lines]) => [name, [...lines, ...(setting.redis?.[name] ?? [])]]),
   );

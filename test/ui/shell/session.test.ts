@@ -17,7 +17,7 @@ function newSession(drill?: Drill): Session {
     open: () => openHost(prepare(PATH), 1),
     seed: 1,
     paint: createPaint(false),
-    saved: () => 'written\n',
+    save: () => 'written\n',
     commands: OWN_COMMANDS,
     ...(drill === undefined ? {} : { drill }),
   });
@@ -93,11 +93,11 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const drill = new Drill(seed);
     const session = newSession(drill);
     await session.enter('wait 5s');
-    expect(drill.isOver(session)).toBe(false);
+    expect(drill.isResolved(session)).toBe(false);
     await session.enter('docker compose restart');
-    for (let i = 0; i < 20 && !drill.isOver(session); i++) await session.enter('wait 10s');
-    expect(drill.isOver(session)).toBe(true);
-    expect(drill.account(session)).toMatch(
+    for (let i = 0; i < 20 && !drill.isResolved(session); i++) await session.enter('wait 10s');
+    expect(drill.isResolved(session)).toBe(true);
+    expect(drill.debrief(session)).toMatch(
       /^what it was +\S.*\nwhat cures it +\S.* until all was in order\n/s,
     );
   },

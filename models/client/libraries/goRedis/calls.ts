@@ -22,28 +22,28 @@ import {
 } from './state.ts';
 
 export function write(client: Client, host: Host): void {
-  const call = client.own.calls[0]!;
+  const call = client.state.calls[0]!;
   call.attempt = 0;
   attempt(client, host, call);
 }
 
-export function ask(client: Client, host: Host, pool: Pool, lookup: Search, query: Call['wants']): void {
+export function ask(client: Client, host: Host, pool: Pool, lookup: Search, query: Call['query']): void {
   const call = createCall(pool, lookup, query);
-  client.own.calls.push(call);
+  client.state.calls.push(call);
   attempt(client, host, call);
 }
 
 export function attempt(client: Client, host: Host, call: Call): void {
   const { pool } = call;
-  const { PoolSize } = client.own.options;
+  const { PoolSize } = client.state.options;
   if (pool.isClosed) {
     endCall(client, host, call, false);
   } else if (!hasTurn(client, pool)) {
     wait(call, host, 'turn', poolTimeoutUs(client));
   } else {
     wait(call, host, 'takes', null);
-    call.member = takeIdle(client, host, pool);
-    if (call.member !== null) {
+    call.pooled = takeIdle(client, host, pool);
+    if (call.pooled !== null) {
       useMember(client, host, call);
     } else if (pool.failedDials >= PoolSize) {
       failed(client, host, call, pool.lastFailure);
@@ -55,42 +55,42 @@ export function attempt(client: Client, host: Host, call: Call): void {
 }
 
 export function passOn(client: Client, host: Host, pool: Pool): void {
-  const next = nextInTurn(client.own, pool);
+  const next = nextInTurn(client.state, pool);
   if (next !== null && hasTurn(client, pool)) attempt(client, host, next);
 }
 
-function poolTimeoutUs({ own }: Client): number {
-  const { PoolTimeout, ReadTimeout } = own.options;
+function poolTimeoutUs({ state }: Client): number {
+  const { PoolTimeout, ReadTimeout } = state.options;
   return PoolTimeout ?? (ReadTimeout === null ? 30_000_000 : ReadTimeout + 1_000_000);
 }
 
 export function useMember(client: Client, host: Host, call: Call): void {
-  const { line, address, isGreeted } = call.member!;
+  const { link, address, isHandshakeSent } = call.pooled!;
   const { sentinel } = call.pool;
   if (sentinel === null) client.connectedTo = address;
-  if (isGreeted) {
+  if (isHandshakeSent) {
     transmit(client, host, call);
     return;
   }
-  call.member!.isGreeted = true;
-  greet(host, line, sentinel ?? client.spec);
+  call.pooled!.isHandshakeSent = true;
+  greet(host, link, sentinel ?? client.spec);
   awaitReply(client, host, call, 'greeting');
 }
 
 function transmit(client: Client, host: Host, call: Call): void {
-  const { connection } = call.member!.line;
-  if (call.wants === null) sendWrite(client, host, connection, client.sequence);
+  const { connection } = call.pooled!.link;
+  if (call.query === null) sendWrite(client, host, connection, client.sequence);
   else {
-    const command = call.wants === 'master' ? 'GET-MASTER-ADDR-BY-NAME' : 'SENTINELS';
+    const command = call.query === 'master' ? 'GET-MASTER-ADDR-BY-NAME' : 'SENTINELS';
     host.send(connection, { kind: 'SENTINEL', words: [command, client.spec.masterName] });
   }
   awaitReply(client, host, call, 'reply');
 }
 
-function awaitReply({ own }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
-  wait(call, host, step, own.options.ReadTimeout);
-  if (own.options.ContextTimeoutEnabled && call.search !== null)
-    call.dueUs = Math.min(call.dueUs, Math.max(host.nowUs, call.search.endsUs));
+function awaitReply({ state }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
+  wait(call, host, step, state.options.ReadTimeout);
+  if (state.options.ContextTimeoutEnabled && call.lookup !== null)
+    call.dueUs = Math.min(call.dueUs, Math.max(host.nowUs, call.lookup.endsUs));
 }
 
 // --- Failure and completion -------------------------------------------------------------------------------------
@@ -100,20 +100,20 @@ function awaitReply({ own }: Client, host: Host, call: Call, step: 'greeting' | 
  * lookup is over.
  */
 export function failed(client: Client, host: Host, call: Call, failure: Failure): void {
-  const isObsolete = call.search?.isOver === true;
-  if (failure.isFinal || isObsolete || call.attempt >= client.own.options.MaxRetries) {
+  const isObsolete = call.lookup?.isOver === true;
+  if (failure.isFinal || isObsolete || call.attempt >= client.state.options.MaxRetries) {
     endCall(client, host, call, failure.endsLookup === true);
-    if (call.search === null) reject(client, host, failure.reason);
+    if (call.lookup === null) reject(client, host, failure.reason);
     return;
   }
   call.attempt++;
   wait(call, host, 'pause', backoffUs(client, call.attempt));
 }
 
-function backoffUs({ own, luck }: Client, attempts: number): number {
-  const { MinRetryBackoff, MaxRetryBackoff } = own.options;
+function backoffUs({ state, rng }: Client, attempts: number): number {
+  const { MinRetryBackoff, MaxRetryBackoff } = state.options;
   if (MinRetryBackoff === null) return 0;
-  return Math.min(MinRetryBackoff + drawBelow(luck, MinRetryBackoff * 2 ** attempts), MaxRetryBackoff ?? 0);
+  return Math.min(MinRetryBackoff + drawBelow(rng, MinRetryBackoff * 2 ** attempts), MaxRetryBackoff ?? 0);
 }
 
 /** Handles a lost connection or a read timeout during a command. */
@@ -130,7 +130,7 @@ export function lineFailed(client: Client, host: Host, call: Call, reason: OwnRe
 function onHandshakeFailed(client: Client, host: Host, call: Call, reason: OwnRefusal): void {
   failed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });
   if (call.step !== 'pause') return;
-  for (let attempts = 1; attempts <= client.own.options.MaxRetries; attempts++)
+  for (let attempts = 1; attempts <= client.state.options.MaxRetries; attempts++)
     call.dueUs += backoffUs(client, attempts);
 }
 
@@ -142,13 +142,13 @@ function endCall(
   endsLookup: boolean,
   master: Endpoint | null = null,
 ): void {
-  const { own } = client;
+  const { state } = client;
   release(client, host, call, false);
   abandonDial(client, call);
   wait(call, host, 'nothing', null);
-  if (call.search === null) return;
-  own.calls = own.calls.filter((other) => other !== call);
-  own.errands.push({ kind: 'answer', call, master, endsLookup });
+  if (call.lookup === null) return;
+  state.calls = state.calls.filter((other) => other !== call);
+  state.deferredSteps.push({ kind: 'answer', call, master, endsLookup });
 }
 
 /**
@@ -156,22 +156,22 @@ function endCall(
  * reply.
  */
 export function giveUpWaiting(client: Client, host: Host, lookup: Search): void {
-  for (const call of client.own.calls) {
+  for (const call of client.state.calls) {
     const isAsking = call.step === 'greeting' || call.step === 'reply';
-    if (call.search === lookup && !isAsking) endCall(client, host, call, false);
+    if (call.lookup === lookup && !isAsking) endCall(client, host, call, false);
   }
 }
 
 export function onReply(client: Client, host: Host, call: Call, reply: Reply): void {
-  const { line } = call.member!;
-  if (line.greetings > 0) {
-    if (--line.greetings === 0) transmit(client, host, call);
-  } else if (call.wants === null) {
+  const { link } = call.pooled!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies === 0) transmit(client, host, call);
+  } else if (call.query === null) {
     onWriteReply(client, host, call, reply);
   } else {
     release(client, host, call, false);
-    if (call.wants === 'others') learnSentinels(client.own, reply, call.pool);
-    const [address, port] = call.wants === 'master' ? textsOf(reply) : [];
+    if (call.query === 'others') learnSentinels(client.state, reply, call.pool);
+    const [address, port] = call.query === 'master' ? textsOf(reply) : [];
     endCall(client, host, call, false, port === undefined ? null : { host: address!, port: Number(port) });
   }
 }
@@ -185,7 +185,7 @@ function onWriteReply(client: Client, host: Host, call: Call, reply: Reply): voi
   const reason = reply.kind === 'error' ? errorKind(reply.text) : null;
   release(client, host, call, reason === 'READONLY');
   if (reason !== null) {
-    failed(client, host, call, { reason, isFinal: !client.own.habits.retriedAfter.includes(reason) });
+    failed(client, host, call, { reason, isFinal: !client.state.behaviour.retryableErrors.includes(reason) });
     return;
   }
   wait(call, host, 'nothing', null);

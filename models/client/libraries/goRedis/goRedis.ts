@@ -19,8 +19,8 @@ import { type Call, type Client, create, type Errand, type GoRedis } from './sta
 
 /** Runs the deferred steps that the pool, command and lookup modules have queued for each other, in order. */
 function runDeferredSteps(client: Client, host: Host): void {
-  const { errands } = client.own;
-  while (errands.length > 0) runStep(client, host, errands.shift()!);
+  const { deferredSteps } = client.state;
+  while (deferredSteps.length > 0) runStep(client, host, deferredSteps.shift()!);
 }
 
 function runStep(client: Client, host: Host, step: Errand): void {
@@ -50,9 +50,9 @@ function afterEvent(client: Client, host: Host): void {
 /** Handles all expired deadlines in the order in which they were due, however late the process wakes. */
 function wake(client: Client, host: Host): void {
   for (
-    let dueUs = earliestDeadlineUs(client.own);
+    let dueUs = earliestDeadlineUs(client.state);
     dueUs <= host.nowUs;
-    dueUs = earliestDeadlineUs(client.own)
+    dueUs = earliestDeadlineUs(client.state)
   ) {
     handleDeadlines(client, host, dueUs);
     runDeferredSteps(client, host);
@@ -64,33 +64,33 @@ function wake(client: Client, host: Host): void {
  * the dial to the master fails.
  */
 function handleDeadlines(client: Client, host: Host, dueUs: number): void {
-  const { own, luck } = client;
-  const dials = own.dials.filter((dial) => dial.dueUs === dueUs);
-  const expiring = own.searches.filter((each) => !each.isOver && each.endsUs === dueUs);
-  if (expiring.length > 0 && dials.length > 0 && drawBelow(luck, 100) < GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT) {
+  const { state, rng } = client;
+  const dials = state.dials.filter((dial) => dial.dueUs === dueUs);
+  const expiring = state.lookups.filter((each) => !each.isOver && each.endsUs === dueUs);
+  if (expiring.length > 0 && dials.length > 0 && drawBelow(rng, 100) < GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT) {
     for (const dial of dials) onDue(client, host, dial);
     return;
   }
   for (const each of expiring) expire(client, host, each);
   for (const dial of dials) onDue(client, host, dial);
-  for (const call of own.calls) {
+  for (const call of state.calls) {
     if (call.dueUs !== dueUs) continue;
     if (call.step === 'pause') attempt(client, host, call);
     else lineFailed(client, host, call, 'TIMEOUT');
   }
-  if (own.listensUs === dueUs) openListener(client, host);
+  if (state.listenerRetryUs === dueUs) openListener(client, host);
 }
 
 /**
  * Returns the earliest deadline. Called twice per write; index loops keep the function small enough for V8 to
  * inline.
  */
-function earliestDeadlineUs({ listensUs, calls, dials, searches }: GoRedis): number {
-  let dueUs = listensUs;
+function earliestDeadlineUs({ listenerRetryUs, calls, dials, lookups }: GoRedis): number {
+  let dueUs = listenerRetryUs;
   for (let i = 0; i < calls.length; i++) dueUs = Math.min(dueUs, calls[i]!.dueUs);
   for (let i = 0; i < dials.length; i++) dueUs = Math.min(dueUs, dials[i]!.dueUs);
-  for (let i = 0; i < searches.length; i++)
-    if (!searches[i]!.isOver) dueUs = Math.min(dueUs, searches[i]!.endsUs);
+  for (let i = 0; i < lookups.length; i++)
+    if (!lookups[i]!.isOver) dueUs = Math.min(dueUs, lookups[i]!.endsUs);
   return dueUs;
 }
 
@@ -99,24 +99,24 @@ function earliestDeadlineUs({ listensUs, calls, dials, searches }: GoRedis): num
  * cancelled before they expire; the process may therefore wake with nothing due.
  */
 function schedule(client: Client, host: Host): void {
-  const { own } = client;
-  const dueUs = earliestDeadlineUs(own);
-  if (dueUs >= own.sleepsUntilUs) return;
-  own.sleepsUntilUs = dueUs;
+  const { state } = client;
+  const dueUs = earliestDeadlineUs(state);
+  if (dueUs >= state.sleepsUntilUs) return;
+  state.sleepsUntilUs = dueUs;
   setTimer(client, host, 0, Math.max(0, dueUs - host.nowUs));
 }
 
 function callOf({ calls }: GoRedis, connection: ConnectionId): Call | undefined {
-  return calls.find(({ member }) => member?.line.connection === connection);
+  return calls.find(({ pooled }) => pooled?.link.connection === connection);
 }
 
 const dialOf = ({ dials }: GoRedis, connection: ConnectionId) =>
-  dials.find(({ line }) => line?.connection === connection);
+  dials.find(({ link }) => link?.connection === connection);
 
 /** Marks an idle connection as closed. The pool discards it when a command next takes it. */
-function onIdleConnectionLost({ master, chosen }: GoRedis, connection: ConnectionId): void {
-  const idle = [...master.idle, ...(chosen?.idle ?? [])].find(({ line }) => line.connection === connection);
-  if (idle !== undefined) idle.line.connection = 0;
+function onIdleConnectionLost({ master, sentinelPool }: GoRedis, connection: ConnectionId): void {
+  const idle = [...master.idle, ...(sentinelPool?.idle ?? [])].find(({ link }) => link.connection === connection);
+  if (idle !== undefined) idle.link.connection = 0;
 }
 
 export const goRedis: Library<GoRedis> = {
@@ -124,7 +124,7 @@ export const goRedis: Library<GoRedis> = {
   create,
 
   start(client, host) {
-    fill(client, host, client.own.master);
+    fill(client, host, client.state.master);
     afterEvent(client, host);
   },
 
@@ -134,33 +134,33 @@ export const goRedis: Library<GoRedis> = {
   },
 
   connected(client, host, connection) {
-    const dial = dialOf(client.own, connection);
-    if (client.own.listener?.connection === connection) greetAsListener(client, host);
+    const dial = dialOf(client.state, connection);
+    if (client.state.listener?.connection === connection) greetAsListener(client, host);
     else if (dial !== undefined) dialled(client, host, dial);
     afterEvent(client, host);
   },
 
   lost(client, host, connection, reason) {
-    const { own } = client;
-    const call = callOf(own, connection);
-    const dial = dialOf(own, connection);
-    if (own.listener?.connection === connection) listenerLost(client, host);
+    const { state } = client;
+    const call = callOf(state, connection);
+    const dial = dialOf(state, connection);
+    if (state.listener?.connection === connection) listenerLost(client, host);
     else if (call !== undefined) lineFailed(client, host, call, reason);
     else if (dial !== undefined) tryFailed(client, host, dial, { reason, isFinal: false });
-    else onIdleConnectionLost(own, connection);
+    else onIdleConnectionLost(state, connection);
     afterEvent(client, host);
   },
 
   receive(client, host, connection, message) {
-    const call = callOf(client.own, connection);
-    if (client.own.listener?.connection === connection) onAnnouncement(client, host, message);
+    const call = callOf(client.state, connection);
+    if (client.state.listener?.connection === connection) onAnnouncement(client, host, message);
     else if (call !== undefined) onReply(client, host, call, message as Reply);
     afterEvent(client, host);
   },
 
   timers: [
     (client, host) => {
-      client.own.sleepsUntilUs = NEVER;
+      client.state.sleepsUntilUs = NEVER;
       wake(client, host);
       afterEvent(client, host);
     },

@@ -11,36 +11,36 @@ import type { Client } from './state.ts';
 
 const RECONNECT_DELAY_US = 100_000;
 
-export function openListener({ own }: Client, host: Host): void {
-  own.listener = openLine(host, own.chosen!.sentinel!);
-  own.listensUs = own.listener === null ? host.nowUs + RECONNECT_DELAY_US : NEVER;
+export function openListener({ state }: Client, host: Host): void {
+  state.listener = openLine(host, state.sentinelPool!.sentinel!);
+  state.listenerRetryUs = state.listener === null ? host.nowUs + RECONNECT_DELAY_US : NEVER;
 }
 
-export function greetAsListener({ own }: Client, host: Host): void {
-  greet(host, own.listener!, own.chosen!.sentinel!);
+export function greetAsListener({ state }: Client, host: Host): void {
+  greet(host, state.listener!, state.sentinelPool!.sentinel!);
 }
 
-export function listenerLost({ own }: Client, host: Host): void {
-  own.listener = null;
-  own.listensUs = host.nowUs + RECONNECT_DELAY_US;
+export function listenerLost({ state }: Client, host: Host): void {
+  state.listener = null;
+  state.listenerRetryUs = host.nowUs + RECONNECT_DELAY_US;
 }
 
 export function leaveSentinel(client: Client, host: Host): void {
-  const { own } = client;
-  closePool(client, host, own.chosen!);
-  for (const call of own.calls)
-    if (call.pool === own.chosen && call.member !== null) lineFailed(client, host, call, 'CLOSED');
-  closeLine(host, own.listener);
-  own.chosen = null;
-  own.listener = null;
-  own.listensUs = NEVER;
+  const { state } = client;
+  closePool(client, host, state.sentinelPool!);
+  for (const call of state.calls)
+    if (call.pool === state.sentinelPool && call.pooled !== null) lineFailed(client, host, call, 'CLOSED');
+  closeLine(host, state.listener);
+  state.sentinelPool = null;
+  state.listener = null;
+  state.listenerRetryUs = NEVER;
 }
 
 export function onAnnouncement(client: Client, host: Host, message: Message): void {
-  const { own, spec } = client;
-  const link = own.listener!;
-  if (link.greetings > 0) {
-    if (--link.greetings === 0)
+  const { state, spec } = client;
+  const link = state.listener!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies === 0)
       host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
   } else if (message.kind === 'message' && typeof message.payload === 'string') {
     const [name, , , address, port] = message.payload.split(' ');
@@ -50,14 +50,14 @@ export function onAnnouncement(client: Client, host: Host, message: Message): vo
 
 /** Sets the master's address and closes all connections to any other address, whether idle or in use. */
 export function changeMaster(client: Client, host: Host, master: Endpoint): void {
-  const { own } = client;
-  if (own.masterAt !== null && isSame(own.masterAt, master)) return;
-  own.masterAt = master;
-  const { idle } = own.master;
-  for (const { line } of idle) if (!isSame(line.endpoint, master)) closeLine(host, line);
-  const kept = idle.filter(({ line }) => isSame(line.endpoint, master));
+  const { state } = client;
+  if (state.masterAddress !== null && isSame(state.masterAddress, master)) return;
+  state.masterAddress = master;
+  const { idle } = state.master;
+  for (const { link } of idle) if (!isSame(link.endpoint, master)) closeLine(host, link);
+  const kept = idle.filter(({ link }) => isSame(link.endpoint, master));
   idle.splice(0, idle.length, ...kept);
-  for (const call of own.calls)
-    if (call.pool === own.master && call.member !== null && !isSame(call.member.line.endpoint, master))
+  for (const call of state.calls)
+    if (call.pool === state.master && call.pooled !== null && !isSame(call.pooled.link.endpoint, master))
       lineFailed(client, host, call, 'CLOSED');
 }

@@ -59,14 +59,14 @@ export interface Habits {
    * If true, `DialTimeout` covers all attempts of a dial together, a command is not retried after its dial
    * times out, and the last attempt is also followed by a pause.
    */
-  readonly dialsInOneGo: boolean;
+  readonly hasTotalDialTimeout: boolean;
   /** Error replies after which a command is retried. */
-  readonly retriedAfter: readonly string[];
+  readonly retryableErrors: readonly string[];
 }
 
 const RETRYABLE_ERRORS = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN'];
 
 export const HABITS: Readonly<Record<string, Habits>> = {
-  '9.17': { dialsInOneGo: true, retriedAfter: RETRYABLE_ERRORS },
-  '9.22': { dialsInOneGo: false, retriedAfter: [...RETRYABLE_ERRORS, 'NOREPLICAS'] },
+  '9.17': { hasTotalDialTimeout: true, retryableErrors: RETRYABLE_ERRORS },
+  '9.22': { hasTotalDialTimeout: false, retryableErrors: [...RETRYABLE_ERRORS, 'NOREPLICAS'] },
 };

@@ -8,9 +8,9 @@ import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state
 // --- Connections ------------------------------------------------------------------------------------------------
 
 /** True if the pool has a free slot. At most `PoolSize` connections can be in use or being dialled. */
-export function hasTurn({ own }: Client, pool: Pool): boolean {
-  const { calls, dials, options } = own;
-  return calls.length + dials.length < options.PoolSize || countTakenSlots(own, pool) < options.PoolSize;
+export function hasTurn({ state }: Client, pool: Pool): boolean {
+  const { calls, dials, options } = state;
+  return calls.length + dials.length < options.PoolSize || countTakenSlots(state, pool) < options.PoolSize;
 }
 
 function countTakenSlots(state: GoRedis, pool: Pool): number {
@@ -21,7 +21,7 @@ function countTakenSlots(state: GoRedis, pool: Pool): number {
 
 function countInUse({ calls }: GoRedis, pool: Pool): number {
   let used = 0;
-  for (const call of calls) if (call.pool === pool && (call.member !== null || call.step === 'takes')) used++;
+  for (const call of calls) if (call.pool === pool && (call.pooled !== null || call.step === 'takes')) used++;
   return used;
 }
 
@@ -31,41 +31,41 @@ const MAX_IDLE_TRIES = 3;
 /** Takes a usable idle connection from the pool. Null if there is none. */
 export function takeIdle(client: Client, host: Host, pool: Pool): Member | null {
   for (let tries = 0; tries < MAX_IDLE_TRIES; tries++) {
-    const pooled = client.own.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
+    const pooled = client.state.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
     fill(client, host, pool);
     if (pooled === undefined) return null;
     if (isUsable(client, host, pooled)) return pooled;
-    closeLine(host, pooled.line);
+    closeLine(host, pooled.link);
   }
   return null;
 }
 
-function isUsable({ own }: Client, host: Host, { line, madeUs, usedUs }: Member): boolean {
-  const { ConnMaxLifetime, ConnMaxIdleTime } = own.options;
+function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: Member): boolean {
+  const { ConnMaxLifetime, ConnMaxIdleTime } = state.options;
   return (
-    line.connection !== 0 &&
-    host.nowUs - madeUs <= (ConnMaxLifetime ?? NEVER) &&
+    link.connection !== 0 &&
+    host.nowUs - createdUs <= (ConnMaxLifetime ?? NEVER) &&
     host.nowUs - usedUs < (ConnMaxIdleTime ?? NEVER)
   );
 }
 
 /** Returns a command's connection to the pool, or closes it if it is broken or the pool is closed. */
 export function release(client: Client, host: Host, call: Call, isBroken: boolean): void {
-  const { pool, member } = call;
-  if (member === null) return;
-  call.member = null;
+  const { pool, pooled } = call;
+  if (pooled === null) return;
+  call.pooled = null;
   if (isBroken || pool.isClosed) {
-    closeLine(host, member.line);
+    closeLine(host, pooled.link);
     fill(client, host, pool);
   } else {
-    member.usedUs = host.nowUs;
-    pool.idle.push(member);
+    pooled.usedUs = host.nowUs;
+    pool.idle.push(pooled);
   }
   releaseSlot(client, pool);
 }
 
-function releaseSlot({ own }: Client, pool: Pool): void {
-  if (nextInTurn(own, pool) !== null) own.errands.push({ kind: 'turn', pool });
+function releaseSlot({ state }: Client, pool: Pool): void {
+  if (nextInTurn(state, pool) !== null) state.deferredSteps.push({ kind: 'turn', pool });
 }
 
 /** Returns the command that has waited longest for a slot in the pool. Null if none is waiting. */
@@ -75,25 +75,25 @@ export function nextInTurn({ calls }: GoRedis, pool: Pool): Call | null {
 
 /** Dials connections in advance until the pool has `MinIdleConns` idle ones. */
 export function fill(client: Client, host: Host, pool: Pool): void {
-  if (pool.idle.length < client.own.options.MinIdleConns) dialIdleConnections(client, host, pool);
+  if (pool.idle.length < client.state.options.MinIdleConns) dialIdleConnections(client, host, pool);
 }
 
 function dialIdleConnections(client: Client, host: Host, pool: Pool): void {
-  const { dials, options } = client.own;
+  const { dials, options } = client.state;
   const { MinIdleConns, PoolSize } = options;
   if (pool.isClosed || pool.failedDials >= PoolSize) return;
   const dialling = dials.filter((dial) => dial.pool === pool && dial.purpose === 'idle').length;
   const available = pool.idle.length + dialling;
-  const wanted = Math.min(MinIdleConns - available, PoolSize - available - countInUse(client.own, pool));
+  const wanted = Math.min(MinIdleConns - available, PoolSize - available - countInUse(client.state, pool));
   for (let i = 0; i < wanted && hasTurn(client, pool); i++) startDial(client, host, pool, 'idle', null);
 }
 
-export function closePool({ own }: Client, host: Host, pool: Pool): void {
+export function closePool({ state }: Client, host: Host, pool: Pool): void {
   pool.isClosed = true;
-  for (const { line } of pool.idle) closeLine(host, line);
+  for (const { link } of pool.idle) closeLine(host, link);
   pool.idle.length = 0;
-  for (const dial of own.dials) if (dial.pool === pool && dial.call === null) closeLine(host, dial.line);
-  own.dials = own.dials.filter((dial) => dial.pool !== pool || dial.call !== null);
+  for (const dial of state.dials) if (dial.pool === pool && dial.call === null) closeLine(host, dial.link);
+  state.dials = state.dials.filter((dial) => dial.pool !== pool || dial.call !== null);
 }
 
 // --- Dials ------------------------------------------------------------------------------------------------------
@@ -107,39 +107,39 @@ export function startDial(
   purpose: Dial['purpose'],
   call: Call | null,
 ): void {
-  const { options, habits, dials } = client.own;
+  const { options, behaviour, dials } = client.state;
   const endsUs =
-    habits.dialsInOneGo && purpose !== 'probe' ? host.nowUs + (options.DialTimeout ?? NEVER) : NEVER;
-  const dial: Dial = { pool, purpose, call, line: null, dueUs: NEVER, endsUs, failures: 0 };
+    behaviour.hasTotalDialTimeout && purpose !== 'probe' ? host.nowUs + (options.DialTimeout ?? NEVER) : NEVER;
+  const dial: Dial = { pool, purpose, call, link: null, dueUs: NEVER, endsUs, failures: 0 };
   dials.push(dial);
   tryDial(client, host, dial);
 }
 
 function tryDial(client: Client, host: Host, dial: Dial): void {
-  const { own } = client;
+  const { state } = client;
   const { sentinel } = dial.pool;
-  const endsUs = Math.min(dial.endsUs, host.nowUs + (own.options.DialTimeout ?? NEVER));
+  const endsUs = Math.min(dial.endsUs, host.nowUs + (state.options.DialTimeout ?? NEVER));
   dial.dueUs = NEVER;
-  if (sentinel === null) own.errands.push({ kind: 'search', dial, endsUs });
+  if (sentinel === null) state.deferredSteps.push({ kind: 'search', dial, endsUs });
   else connect(client, host, dial, sentinel, endsUs);
 }
 
 export function connect(client: Client, host: Host, dial: Dial, endpoint: Endpoint, endsUs: number): void {
-  dial.line = openLine(host, endpoint);
+  dial.link = openLine(host, endpoint);
   dial.dueUs = endsUs;
-  if (dial.line === null) tryFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
+  if (dial.link === null) tryFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
 }
 
 export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failure): void {
-  const { options, habits } = client.own;
+  const { options, behaviour } = client.state;
   const { DialerRetries, DialerRetryTimeout } = options;
-  closeLine(host, dial.line);
-  dial.line = null;
+  closeLine(host, dial.link);
+  dial.link = null;
   dial.pool.lastFailure = failure;
-  const pauses = habits.dialsInOneGo ? DialerRetries : DialerRetries - 1;
+  const pauses = behaviour.hasTotalDialTimeout ? DialerRetries : DialerRetries - 1;
   if (dial.purpose === 'probe' || (dial.failures++ < pauses && host.nowUs < dial.endsUs)) {
     const pauseUs = dial.purpose === 'probe' ? PROBE_PAUSE_US : (DialerRetryTimeout ?? 0);
-    dial.dueUs = host.nowUs + pauseUs + drawBelow(client.luck, GO_REDIS_DIAL_PAUSE_LATENESS_US);
+    dial.dueUs = host.nowUs + pauseUs + drawBelow(client.rng, GO_REDIS_DIAL_PAUSE_LATENESS_US);
   } else {
     onDialFailed(client, host, dial);
   }
@@ -147,16 +147,16 @@ export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failu
 
 function onDialFailed(client: Client, host: Host, dial: Dial): void {
   const { pool, call } = dial;
-  const { own } = client;
+  const { state } = client;
   removeDial(client, dial);
-  if (++pool.failedDials === own.options.PoolSize && !pool.isClosed)
+  if (++pool.failedDials === state.options.PoolSize && !pool.isClosed)
     startDial(client, host, pool, 'probe', null);
-  if (call !== null) own.errands.push({ kind: 'fail', call, failure: pool.lastFailure });
+  if (call !== null) state.deferredSteps.push({ kind: 'fail', call, failure: pool.lastFailure });
   releaseSlot(client, pool);
 }
 
-function removeDial({ own }: Client, dial: Dial): void {
-  own.dials = own.dials.filter((other) => other !== dial);
+function removeDial({ state }: Client, dial: Dial): void {
+  state.dials = state.dials.filter((other) => other !== dial);
 }
 
 export function dialled(client: Client, host: Host, dial: Dial): void {
@@ -164,18 +164,18 @@ export function dialled(client: Client, host: Host, dial: Dial): void {
   removeDial(client, dial);
   if (dial.purpose === 'probe' || pool.isClosed) {
     if (dial.purpose === 'probe') pool.failedDials = 0;
-    closeLine(host, dial.line);
+    closeLine(host, dial.link);
     if (dial.call !== null)
-      client.own.errands.push({
+      client.state.deferredSteps.push({
         kind: 'fail',
         call: dial.call,
         failure: { reason: 'CLOSED', isFinal: true },
       });
     return;
   }
-  const link = dial.line!;
+  const link = dial.link!;
   const address = `${link.endpoint.host}:${link.endpoint.port}`;
-  const pooled = { line: link, address, isGreeted: false, madeUs: host.nowUs, usedUs: host.nowUs };
+  const pooled = { link, address, isHandshakeSent: false, createdUs: host.nowUs, usedUs: host.nowUs };
   const call = dial.purpose === 'idle' ? null : (dial.call ?? findCallAwaitingDial(client, pool));
   if (call === null) {
     pool.idle.push(pooled);
@@ -183,25 +183,25 @@ export function dialled(client: Client, host: Host, dial: Dial): void {
     return;
   }
   abandonDial(client, call);
-  call.member = pooled;
-  client.own.errands.push({ kind: 'use', call });
+  call.pooled = pooled;
+  client.state.deferredSteps.push({ kind: 'use', call });
 }
 
 /** Finds another command that is waiting for a connection, for a dial whose own command has ended. */
-function findCallAwaitingDial({ own }: Client, pool: Pool): Call | null {
-  return own.calls.find((call) => call.pool === pool && call.step === 'dial' && call.member === null) ?? null;
+function findCallAwaitingDial({ state }: Client, pool: Pool): Call | null {
+  return state.calls.find((call) => call.pool === pool && call.step === 'dial' && call.pooled === null) ?? null;
 }
 
 /** Detaches a command from its dial. The dial continues and keeps its pool slot until it ends. */
-export function abandonDial({ own }: Client, call: Call): void {
-  for (const dial of own.dials) if (dial.call === call) dial.call = null;
+export function abandonDial({ state }: Client, call: Call): void {
+  for (const dial of state.dials) if (dial.call === call) dial.call = null;
 }
 
 /** Handles a dial's deadline: a running attempt times out, or a pause ends and the next attempt starts. */
 export function onDue(client: Client, host: Host, dial: Dial): void {
   // Version 9.17 also pauses after the last attempt.
-  const isExhausted = dial.purpose !== 'probe' && dial.failures >= client.own.options.DialerRetries;
-  if (dial.line !== null) tryFailed(client, host, dial, dialTimeoutFailure(client));
+  const isExhausted = dial.purpose !== 'probe' && dial.failures >= client.state.options.DialerRetries;
+  if (dial.link !== null) tryFailed(client, host, dial, dialTimeoutFailure(client));
   else if (isExhausted) onDialFailed(client, host, dial);
   else tryDial(client, host, dial);
 }
@@ -210,11 +210,11 @@ export function onDue(client: Client, host: Host, dial: Dial): void {
  * The failure for a dial timeout. Go reports either a network timeout or the caller's expired context.
  * Version 9.17 treats the latter as the end of the master lookup.
  */
-function dialTimeoutFailure({ own, luck }: Client): Failure {
-  const isFinal = own.habits.dialsInOneGo;
+function dialTimeoutFailure({ state, rng }: Client): Failure {
+  const isFinal = state.behaviour.hasTotalDialTimeout;
   return {
     reason: 'TIMEOUT',
     isFinal,
-    endsLookup: isFinal && drawBelow(luck, GO_REDIS_CONTEXT_ERROR_ONE_IN) === 0,
+    endsLookup: isFinal && drawBelow(rng, GO_REDIS_CONTEXT_ERROR_ONE_IN) === 0,
   };
 }

@@ -12,23 +12,23 @@ import { closePool, connect, fill, tryFailed } from './pool.ts';
 import { type Call, type Client, createPool, type Dial, type Failure, type Search } from './state.ts';
 
 export function search(client: Client, host: Host, dial: Dial, endsUs: number): void {
-  const { own } = client;
-  const lookup: Search = { dial, endsUs, isOver: false, stage: 'waits', found: null };
-  own.searches.push(lookup);
-  if (own.choosing === null) askCurrentSentinel(client, host, lookup);
+  const { state } = client;
+  const lookup: Search = { dial, endsUs, isOver: false, stage: 'waits', masterAddress: null };
+  state.lookups.push(lookup);
+  if (state.lockHolder === null) askCurrentSentinel(client, host, lookup);
 }
 
 function askCurrentSentinel(client: Client, host: Host, lookup: Search): void {
-  const { chosen } = client.own;
+  const { sentinelPool } = client.state;
   lookup.stage = 'once';
-  if (chosen === null) enqueue(client, host, lookup);
+  if (sentinelPool === null) enqueue(client, host, lookup);
   else if (lookup.isOver) failLookup(client, host, lookup);
-  else ask(client, host, chosen, lookup, 'master');
+  else ask(client, host, sentinelPool, lookup, 'master');
 }
 
 function enqueue(client: Client, host: Host, lookup: Search): void {
   lookup.stage = 'queues';
-  client.own.queue.push(lookup);
+  client.state.queue.push(lookup);
   admitNext(client, host);
 }
 
@@ -37,29 +37,29 @@ function enqueue(client: Client, host: Host, lookup: Search): void {
  * one.
  */
 function admitNext(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.choosing !== null) return;
-  const next = own.queue.shift();
+  const { state } = client;
+  if (state.lockHolder !== null) return;
+  const next = state.queue.shift();
   if (next === undefined) return;
-  own.choosing = next;
-  if (own.chosen === null) {
+  state.lockHolder = next;
+  if (state.sentinelPool === null) {
     askAll(client, host, next);
   } else {
     next.stage = 'twice';
     if (next.isOver) failLookup(client, host, next);
-    else ask(client, host, own.chosen, next, 'master');
+    else ask(client, host, state.sentinelPool, next, 'master');
   }
 }
 
 /** Asks all Sentinels concurrently. The order in which the queries are sent is random. */
 function askAll(client: Client, host: Host, lookup: Search): void {
-  const { own, luck } = client;
+  const { state, rng } = client;
   lookup.stage = 'all';
   if (lookup.isOver) {
     endAskAllIfDone(client, host, lookup);
     return;
   }
-  const shuffled = own.sentinels.map((sentinel) => ({ sentinel, turn: drawUint32(luck) }));
+  const shuffled = state.sentinels.map((sentinel) => ({ sentinel, turn: drawUint32(rng) }));
   shuffled.sort((one, other) => one.turn - other.turn);
   for (const { sentinel } of shuffled) {
     const pool = createPool(sentinel);
@@ -75,15 +75,15 @@ function askAll(client: Client, host: Host, lookup: Search): void {
 export function onAnswer(
   client: Client,
   host: Host,
-  { pool, search, wants }: Call,
+  { pool, lookup: search, query }: Call,
   master: Endpoint | null,
   endsLookup: boolean,
 ): void {
-  const { own } = client;
+  const { state } = client;
   const lookup = search!;
   if (lookup.stage === 'all') {
-    if (wants === 'others') openListener(client, host);
-    else if (master !== null && lookup.found === null) chooseSentinel(client, host, lookup, pool, master);
+    if (query === 'others') openListener(client, host);
+    else if (master !== null && lookup.masterAddress === null) chooseSentinel(client, host, lookup, pool, master);
     else closePool(client, host, pool);
     endAskAllIfDone(client, host, lookup);
   } else if (master !== null) {
@@ -94,7 +94,7 @@ export function onAnswer(
   } else if (lookup.stage === 'once') {
     enqueue(client, host, lookup);
   } else {
-    if (own.chosen !== null) leaveSentinel(client, host);
+    if (state.sentinelPool !== null) leaveSentinel(client, host);
     askAll(client, host, lookup);
   }
 }
@@ -110,19 +110,19 @@ function chooseSentinel(
   pool: Call['pool'],
   master: Endpoint,
 ): void {
-  lookup.found = master;
+  lookup.masterAddress = master;
   lookup.isOver = true;
-  client.own.chosen = pool;
+  client.state.sentinelPool = pool;
   giveUpWaiting(client, host, lookup);
   ask(client, host, pool, lookup, 'others');
 }
 
 function endAskAllIfDone(client: Client, host: Host, lookup: Search): void {
-  const { own } = client;
-  if (!own.searches.includes(lookup) || own.calls.some((call) => call.search === lookup)) return;
+  const { state } = client;
+  if (!state.lookups.includes(lookup) || state.calls.some((call) => call.lookup === lookup)) return;
   finishLookup(client, host, lookup);
-  if (lookup.found !== null) dialTo(client, host, lookup, lookup.found);
-  else tryFailed(client, host, lookup.dial, { reason: 'NOMASTER', isFinal: own.habits.dialsInOneGo });
+  if (lookup.masterAddress !== null) dialTo(client, host, lookup, lookup.masterAddress);
+  else tryFailed(client, host, lookup.dial, { reason: 'NOMASTER', isFinal: state.behaviour.hasTotalDialTimeout });
 }
 
 function dialTo(client: Client, host: Host, { dial, endsUs }: Search, master: Endpoint): void {
@@ -137,7 +137,7 @@ const EXPIRED: Failure = { reason: 'TIMEOUT', isFinal: true };
  * is dropped, whatever the reason for the failure.
  */
 function failLookup(client: Client, host: Host, lookup: Search): void {
-  if (lookup.stage === 'twice' && client.own.chosen !== null) leaveSentinel(client, host);
+  if (lookup.stage === 'twice' && client.state.sentinelPool !== null) leaveSentinel(client, host);
   finishLookup(client, host, lookup);
   tryFailed(client, host, lookup.dial, EXPIRED);
 }
@@ -147,11 +147,11 @@ function failLookup(client: Client, host: Host, lookup: Search): void {
  * next queued one.
  */
 function finishLookup(client: Client, host: Host, ended: Search): void {
-  const { own } = client;
-  own.searches = own.searches.filter((other) => other !== ended);
-  if (own.choosing !== ended) return;
-  own.choosing = null;
-  for (const each of own.searches) if (each.stage === 'waits') askCurrentSentinel(client, host, each);
+  const { state } = client;
+  state.lookups = state.lookups.filter((other) => other !== ended);
+  if (state.lockHolder !== ended) return;
+  state.lockHolder = null;
+  for (const each of state.lookups) if (each.stage === 'waits') askCurrentSentinel(client, host, each);
   admitNext(client, host);
 }
 

@@ -8,14 +8,14 @@ import { HABITS, type Habits, OPTIONS, OPTIONS_9_17 } from './options.ts';
 
 /** A connection that belongs to a pool. */
 export interface Member {
-  readonly line: Line;
+  readonly link: Line;
   /** `host:port`. */
   readonly address: string;
   /**
    * False until the handshake is sent, which happens on first use, also for connections dialled in advance.
    */
-  isGreeted: boolean;
-  readonly madeUs: number;
+  isHandshakeSent: boolean;
+  readonly createdUs: number;
   usedUs: number;
 }
 
@@ -41,7 +41,7 @@ export interface Dial {
   /** The command waiting for this dial. Null if there is none. */
   call: Call | null;
   /** Null between two attempts and during the master lookup. */
-  line: Line | null;
+  link: Line | null;
   /** When the current attempt times out or the next one starts. */
   dueUs: number;
   /** The deadline for all attempts together. */
@@ -53,19 +53,19 @@ export interface Dial {
 export interface Call {
   readonly pool: Pool;
   /** The master lookup that this Sentinel query belongs to. Null for the application's own command. */
-  readonly search: Search | null;
+  readonly lookup: Search | null;
   /**
    * What a Sentinel query asks for: the master's address or the other Sentinels. Null for the application's
    * own command.
    */
-  readonly wants: 'master' | 'others' | null;
+  readonly query: 'master' | 'others' | null;
   /**
    * What the command is waiting for. `turn`: a free slot, as `PoolSize` connections are in use or being
    * dialled. `takes`: it has a slot and is taking an idle connection. `greeting`: the handshake. `pause`: a
    * retry backoff.
    */
   step: 'turn' | 'takes' | 'dial' | 'greeting' | 'reply' | 'pause' | 'nothing';
-  member: Member | null;
+  pooled: Member | null;
   attempt: number;
   dueUs: number;
 }
@@ -92,7 +92,7 @@ export interface Search {
    * Sentinel again. `all`: asking all Sentinels.
    */
   stage: 'waits' | 'once' | 'queues' | 'twice' | 'all';
-  found: Endpoint | null;
+  masterAddress: Endpoint | null;
 }
 
 /** A step that one module of the model queues for another, to be run after the current event. */
@@ -110,26 +110,26 @@ export type Errand =
 
 export interface GoRedis {
   readonly options: OptionsOf<typeof OPTIONS>;
-  readonly habits: Habits;
+  readonly behaviour: Habits;
   readonly master: Pool;
-  masterAt: Endpoint | null;
+  masterAddress: Endpoint | null;
   readonly sentinels: SentinelAddress[];
   /** The pool of the current Sentinel, which the client queries and subscribes to. */
-  chosen: Pool | null;
+  sentinelPool: Pool | null;
   listener: Line | null;
   /** When the +switch-master listener reconnects. */
-  listensUs: number;
+  listenerRetryUs: number;
   /**
    * The first entry is reused for each write of the application. The others are Sentinel queries in progress.
    */
   calls: Call[];
   dials: Dial[];
-  searches: Search[];
+  lookups: Search[];
   /** The lookup that holds the lock on replacing the current Sentinel. New lookups wait until it ends. */
-  choosing: Search | null;
+  lockHolder: Search | null;
   /** Lookups waiting for the lock on replacing the current Sentinel, in arrival order. */
   queue: Search[];
-  readonly errands: Errand[];
+  readonly deferredSteps: Errand[];
   sleepsUntilUs: number;
 }
 
@@ -143,27 +143,27 @@ export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   isClosed: false,
 });
 
-export function createCall(pool: Pool, lookup: Call['search'], query: Call['wants']): Call {
-  return { pool, search: lookup, wants: query, step: 'nothing', member: null, attempt: 0, dueUs: NEVER };
+export function createCall(pool: Pool, lookup: Call['lookup'], query: Call['query']): Call {
+  return { pool, lookup, query, step: 'nothing', pooled: null, attempt: 0, dueUs: NEVER };
 }
 
 export function create({ options, version, sentinels }: ApplicationSpec): GoRedis {
   const master = createPool(null);
   return {
     options: optionsInForce(version === '9.17' ? OPTIONS_9_17 : OPTIONS, options),
-    habits: HABITS[version]!,
+    behaviour: HABITS[version]!,
     master,
-    masterAt: null,
+    masterAddress: null,
     sentinels: [...sentinels],
-    chosen: null,
+    sentinelPool: null,
     listener: null,
-    listensUs: NEVER,
+    listenerRetryUs: NEVER,
     calls: [createCall(master, null, null)],
     dials: [],
-    searches: [],
-    choosing: null,
+    lookups: [],
+    lockHolder: null,
     queue: [],
-    errands: [],
+    deferredSteps: [],
     sleepsUntilUs: NEVER,
   };
 }

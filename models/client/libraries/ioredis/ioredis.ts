@@ -24,19 +24,19 @@ import {
  * The client-side limit for a blocking command; null unless `blockingTimeout` is set. If the command has a
  * server-side timeout, the limit is that timeout plus the grace period.
  */
-function blockingLimitUs({ task, own }: Client): number | null {
-  const { blockingTimeout, blockingTimeoutGrace } = own.options;
+function blockingLimitUs({ task, state }: Client): number | null {
+  const { blockingTimeout, blockingTimeoutGrace } = state.options;
   if (blockingTimeout === null || task.command !== 'BLPOP') return null;
   return task.timeoutMs === 0 ? blockingTimeout : task.timeoutMs * 1000 + blockingTimeoutGrace;
 }
 
 function write(client: Client, host: Host): void {
-  const { own, sequence } = client;
-  const limitUs = own.options.commandTimeout ?? blockingLimitUs(client);
+  const { state, sequence } = client;
+  const limitUs = state.options.commandTimeout ?? blockingLimitUs(client);
   if (limitUs !== null) setTimer(client, host, TIMER.command, limitUs);
-  if (own.status === 'ready') transmit(client, host, sequence);
-  else if (own.status === 'given-up' || !own.options.enableOfflineQueue) reject(client, host, 'CLOSED');
-  else own.offline.push(sequence);
+  if (state.status === 'ready') transmit(client, host, sequence);
+  else if (state.status === 'given-up' || !state.options.enableOfflineQueue) reject(client, host, 'CLOSED');
+  else state.offline.push(sequence);
 }
 
 const NO_ITEM: Reply = { kind: 'array', items: null };
@@ -46,9 +46,9 @@ const NO_ITEM: Reply = { kind: 'array', items: null };
  * nothing. The connection stays open in both cases.
  */
 function onCommandTimeout(client: Client, host: Host): void {
-  if (client.own.options.commandTimeout !== null) settle(client, host, client.sequence, 'TIMEOUT');
+  if (client.state.options.commandTimeout !== null) settle(client, host, client.sequence, 'TIMEOUT');
   else {
-    client.heard = NO_ITEM;
+    client.lastMessage = NO_ITEM;
     settle(client, host, client.sequence, NO_ITEM);
   }
 }
@@ -60,7 +60,7 @@ function onCommandTimeout(client: Client, host: Host): void {
 function onListenerMessage(client: Client, host: Host, message: Message): void {
   if (message.kind !== 'message' || typeof message.payload !== 'string') return;
   const name = message.payload.split(' ').slice(0, -4).join(' ');
-  if (name === client.spec.masterName && client.own.status !== 'ending') endStream(client, host);
+  if (name === client.spec.masterName && client.state.status !== 'ending') endStream(client, host);
 }
 
 const hasConnection = (link: Line | null, connection: ConnectionId) => link?.connection === connection;
@@ -72,24 +72,24 @@ export const ioredis: Library<Ioredis> = {
   write,
 
   connected(client, host, connection) {
-    if (hasConnection(client.own.asked, connection)) greetSentinel(client, host);
-    else if (hasConnection(client.own.stream, connection)) onStreamConnected(client, host);
+    if (hasConnection(client.state.sentinelLink, connection)) greetSentinel(client, host);
+    else if (hasConnection(client.state.stream, connection)) onStreamConnected(client, host);
   },
 
   lost(client, host, connection, reason) {
-    const { own } = client;
-    if (hasConnection(own.asked, connection)) skipSentinel(client, host);
-    else if (hasConnection(own.stream, connection)) onStreamClosed(client, host, reason);
+    const { state } = client;
+    if (hasConnection(state.sentinelLink, connection)) skipSentinel(client, host);
+    else if (hasConnection(state.stream, connection)) onStreamClosed(client, host, reason);
     else {
-      const index = own.listeners.findIndex((link) => hasConnection(link, connection));
+      const index = state.listeners.findIndex((link) => hasConnection(link, connection));
       if (index >= 0) onListenerLost(client, host, index);
     }
   },
 
   receive(client, host, connection, message) {
-    const { own } = client;
-    if (hasConnection(own.stream, connection)) onStreamReply(client, host, message as Reply);
-    else if (hasConnection(own.asked, connection)) onSentinelReply(client, host, message as Reply);
+    const { state } = client;
+    if (hasConnection(state.stream, connection)) onStreamReply(client, host, message as Reply);
+    else if (hasConnection(state.sentinelLink, connection)) onSentinelReply(client, host, message as Reply);
     else onListenerMessage(client, host, message);
   },
 

@@ -5,14 +5,14 @@ import { type Client, TIMER, waitFor } from './state.ts';
 
 /** Subscribes at up to `sentinelMaxConnections` Sentinels, starting with the one that reported the master. */
 export function listen(client: Client, host: Host): void {
-  const { own } = client;
-  const first = Math.max(0, own.cursor - 1);
-  const inOrder = [...own.sentinels.slice(first), ...own.sentinels.slice(0, first)];
-  for (const endpoint of inOrder.slice(0, own.options.sentinelMaxConnections)) {
-    if (own.listeners.some((link) => link.connection !== 0 && isSame(link.endpoint, endpoint))) continue;
+  const { state } = client;
+  const first = Math.max(0, state.cursor - 1);
+  const inOrder = [...state.sentinels.slice(first), ...state.sentinels.slice(0, first)];
+  for (const endpoint of inOrder.slice(0, state.options.sentinelMaxConnections)) {
+    if (state.listeners.some((link) => link.connection !== 0 && isSame(link.endpoint, endpoint))) continue;
     const link = openLine(host, endpoint);
     if (link === null) continue;
-    own.listeners.push(link);
+    state.listeners.push(link);
     greet(host, link, client.spec.sentinels[0]!);
     host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
   }
@@ -20,11 +20,11 @@ export function listen(client: Client, host: Host): void {
 
 export function stopListening(client: Client, host: Host): void {
   stopTimer(client, TIMER.listen);
-  for (const link of client.own.listeners.splice(0)) closeLine(host, link);
+  for (const link of client.state.listeners.splice(0)) closeLine(host, link);
 }
 
 export function onListenerLost(client: Client, host: Host, index: number): void {
-  const { own } = client;
-  own.listeners.splice(index, 1);
-  waitFor(client, host, TIMER.listen, own.options.sentinelReconnectStrategy, 1);
+  const { state } = client;
+  state.listeners.splice(index, 1);
+  waitFor(client, host, TIMER.listen, state.options.sentinelReconnectStrategy, 1);
 }

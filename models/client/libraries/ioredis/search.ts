@@ -10,75 +10,75 @@ import { type Client, isReader, TIMER, waitFor } from './state.ts';
 import { giveUp, openStream } from './stream.ts';
 
 export function connect(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.rotates) {
-    own.sentinels.unshift(...own.sentinels.splice(own.cursor));
-    own.cursor = 0;
+  const { state } = client;
+  if (state.rotates) {
+    state.sentinels.unshift(...state.sentinels.splice(state.cursor));
+    state.cursor = 0;
   }
-  own.rounds = 0;
+  state.rounds = 0;
   askNext(client, host);
 }
 
 export function askNext(client: Client, host: Host): void {
-  const { own } = client;
-  own.asked = null;
-  const endpoint = own.sentinels[own.cursor++];
+  const { state } = client;
+  state.sentinelLink = null;
+  const endpoint = state.sentinels[state.cursor++];
   if (endpoint === undefined) {
-    own.cursor = 0;
-    if (!waitFor(client, host, TIMER.askAgain, own.options.sentinelRetryStrategy, ++own.rounds)) {
+    state.cursor = 0;
+    if (!waitFor(client, host, TIMER.sentinelRetry, state.options.sentinelRetryStrategy, ++state.rounds)) {
       giveUp(client, host, 'NOMASTER');
     }
     return;
   }
-  own.asked = openLine(host, endpoint);
-  if (own.asked === null) {
+  state.sentinelLink = openLine(host, endpoint);
+  if (state.sentinelLink === null) {
     askNext(client, host);
     return;
   }
-  own.named = null;
-  own.askedUs = host.nowUs;
-  const { connectTimeout, sentinelCommandTimeout } = own.options;
-  setTimer(client, host, TIMER.asking, Math.min(connectTimeout, sentinelCommandTimeout ?? NEVER));
+  state.reportedAddress = null;
+  state.queryStartUs = host.nowUs;
+  const { connectTimeout, sentinelCommandTimeout } = state.options;
+  setTimer(client, host, TIMER.sentinelQuery, Math.min(connectTimeout, sentinelCommandTimeout ?? NEVER));
 }
 
 export function greetSentinel(client: Client, host: Host): void {
-  const { own } = client;
-  greet(host, own.asked!, client.spec.sentinels[0]!);
-  const { sentinelCommandTimeout } = own.options;
+  const { state } = client;
+  greet(host, state.sentinelLink!, client.spec.sentinels[0]!);
+  const { sentinelCommandTimeout } = state.options;
   const remainingUs =
-    sentinelCommandTimeout === null ? null : own.askedUs + sentinelCommandTimeout - host.nowUs;
-  setTimer(client, host, TIMER.asking, remainingUs);
+    sentinelCommandTimeout === null ? null : state.queryStartUs + sentinelCommandTimeout - host.nowUs;
+  setTimer(client, host, TIMER.sentinelQuery, remainingUs);
 }
 
 function sendQuery(client: Client, host: Host, subcommand: string): void {
-  host.send(client.own.asked!.connection, { kind: 'SENTINEL', words: [subcommand, client.spec.masterName] });
+  host.send(client.state.sentinelLink!.connection, { kind: 'SENTINEL', words: [subcommand, client.spec.masterName] });
 }
 
 export function onSentinelReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const link = own.asked!;
-  if (link.greetings > 0) {
-    if (--link.greetings === 0) {
+  const { state } = client;
+  const link = state.sentinelLink!;
+  if (link.handshakeReplies > 0) {
+    if (--link.handshakeReplies === 0) {
       sendQuery(client, host, isReader(client) ? 'REPLICAS' : 'GET-MASTER-ADDR-BY-NAME');
     }
   } else if (isReader(client)) {
     const replicas = endpointsOf(reply, ['disconnected', 's_down', 'o_down']);
-    own.named = replicas[drawBelow(client.luck, Math.max(1, replicas.length))] ?? null;
+    state.reportedAddress = replicas[drawBelow(client.rng, Math.max(1, replicas.length))] ?? null;
     finishQuery(client, host);
-  } else if (own.named !== null) {
+  } else if (state.reportedAddress !== null) {
     for (const endpoint of endpointsOf(reply, ['disconnected'])) {
-      if (!own.sentinels.some((known) => isSame(known, endpoint))) own.sentinels.push(endpoint);
+      if (!state.sentinels.some((known) => isSame(known, endpoint))) state.sentinels.push(endpoint);
     }
     finishQuery(client, host);
   } else {
     const [address, port] = textsOf(reply);
-    if (typeof address === 'string') own.named = { host: address, port: Number(port) };
-    if (own.named === null || !own.options.updateSentinels) {
+    if (typeof address === 'string') state.reportedAddress = { host: address, port: Number(port) };
+    if (state.reportedAddress === null || !state.options.updateSentinels) {
       finishQuery(client, host);
       return;
     }
     sendQuery(client, host, 'SENTINELS');
-    setTimer(client, host, TIMER.asking, own.options.sentinelCommandTimeout);
+    setTimer(client, host, TIMER.sentinelQuery, state.options.sentinelCommandTimeout);
   }
 }
 
@@ -87,16 +87,16 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
  * Sentinel.
  */
 function finishQuery(client: Client, host: Host): void {
-  const { own } = client;
-  stopTimer(client, TIMER.asking);
+  const { state } = client;
+  stopTimer(client, TIMER.sentinelQuery);
   compute(client, host, IOREDIS_SENTINEL_QUERY_CPU_US);
-  closeLine(host, own.asked);
-  own.asked = null;
-  if (own.named === null) askNext(client, host);
-  else openStream(client, host, own.named);
+  closeLine(host, state.sentinelLink);
+  state.sentinelLink = null;
+  if (state.reportedAddress === null) askNext(client, host);
+  else openStream(client, host, state.reportedAddress);
 }
 
 export function skipSentinel(client: Client, host: Host): void {
-  client.own.named = null;
+  client.state.reportedAddress = null;
   finishQuery(client, host);
 }

@@ -17,13 +17,13 @@ export const TIMER = {
   /** The next connection attempt. */
   retry: 0,
   /** The next round of Sentinel queries, after all Sentinels have failed. */
-  askAgain: 1,
+  sentinelRetry: 1,
   /** The timeout of the current Sentinel query. */
-  asking: 2,
+  sentinelQuery: 2,
   /** `connectTimeout` of the connection to the master. */
   connecting: 3,
   /** `socketTimeout`: no data has arrived from the master. */
-  silence: 4,
+  socketTimeout: 4,
   /** `disconnectTimeout`: the server has not closed its side. */
   ending: 5,
   /** The next ready check, after the server reported that it is loading. */
@@ -49,10 +49,10 @@ export interface Ioredis {
    * side, the server has not.
    */
   status: 'away' | 'connecting' | 'greeting' | 'ready' | 'ending' | 'given-up';
-  asked: Line | null;
-  askedUs: number;
+  sentinelLink: Line | null;
+  queryStartUs: number;
   /** The address that the queried Sentinel has reported. */
-  named: Endpoint | null;
+  reportedAddress: Endpoint | null;
   stream: Line | null;
   /**
    * Connection attempts since the client was last ready, and rounds through the Sentinel list in the current
@@ -70,7 +70,7 @@ export interface Ioredis {
    * True if the writes in `sent` went over a previous connection. They cannot be answered or rejected until
    * the client is ready.
    */
-  isStranded: boolean;
+  hasOrphanedWrites: boolean;
   /** Sentinel connections that are subscribed to +switch-master. */
   readonly listeners: Line[];
 }
@@ -84,21 +84,21 @@ export function create({ options, version, sentinels }: ApplicationSpec): Ioredi
     sentinels: sentinels.map(({ host, port }) => ({ host, port })),
     cursor: 0,
     status: 'away',
-    asked: null,
-    askedUs: 0,
-    named: null,
+    sentinelLink: null,
+    queryStartUs: 0,
+    reportedAddress: null,
     stream: null,
     attempts: 0,
     rounds: 0,
     sent: [],
     offline: [],
-    isStranded: false,
+    hasOrphanedWrites: false,
     listeners: [],
   };
 }
 
 export function waitFor(client: Client, host: Host, timer: number, strategy: Delay, times: number): boolean {
-  const waitUs = delayUs(strategy, times, () => drawUint32(client.luck) / 0x100000000);
+  const waitUs = delayUs(strategy, times, () => drawUint32(client.rng) / 0x100000000);
   if (waitUs !== null) setTimer(client, host, timer, waitUs);
   return waitUs !== null;
 }

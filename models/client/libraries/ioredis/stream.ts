@@ -20,26 +20,26 @@ import { listen, stopListening } from './listeners.ts';
 import { type Client, type Ioredis, isReader, TIMER, waitFor } from './state.ts';
 
 export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
-  const { own } = client;
-  own.stream = openLine(host, endpoint, nodeKeepAlive(own.options.keepAlive));
-  own.status = 'connecting';
-  if (own.stream === null) onStreamClosed(client, host, 'UNREACHABLE');
-  else setTimer(client, host, TIMER.connecting, own.options.connectTimeout || null);
+  const { state } = client;
+  state.stream = openLine(host, endpoint, nodeKeepAlive(state.options.keepAlive));
+  state.status = 'connecting';
+  if (state.stream === null) onStreamClosed(client, host, 'UNREACHABLE');
+  else setTimer(client, host, TIMER.connecting, state.options.connectTimeout || null);
 }
 
 export function onStreamConnected(client: Client, host: Host): void {
-  const { own } = client;
+  const { state } = client;
   stopTimer(client, TIMER.connecting);
-  own.status = 'greeting';
-  own.isStranded = own.sent.length > 0;
-  greet(host, own.stream!, client.spec);
-  setTimer(client, host, TIMER.silence, own.options.socketTimeout);
-  if (own.options.failoverDetector) listen(client, host);
+  state.status = 'greeting';
+  state.hasOrphanedWrites = state.sent.length > 0;
+  greet(host, state.stream!, client.spec);
+  setTimer(client, host, TIMER.socketTimeout, state.options.socketTimeout);
+  if (state.options.failoverDetector) listen(client, host);
 }
 
 export function checkReadiness(client: Client, host: Host): void {
-  if (client.own.options.enableReadyCheck) {
-    host.send(client.own.stream!.connection, { kind: 'INFO', sections: [] });
+  if (client.state.options.enableReadyCheck) {
+    host.send(client.state.stream!.connection, { kind: 'INFO', sections: [] });
   } else {
     becomeReady(client, host);
   }
@@ -51,9 +51,9 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
     rejectAll(client, host, 'CLOSED');
     endStream(client, host);
   } else if (reply.kind === 'info' && reply.info.loading) {
-    setTimer(client, host, TIMER.readyCheck, Math.min(1_000_000, client.own.options.maxLoadingRetryTime));
+    setTimer(client, host, TIMER.readyCheck, Math.min(1_000_000, client.state.options.maxLoadingRetryTime));
   } else if (reply.kind === 'info' && reply.info.role !== (isReader(client) ? 'slave' : 'master')) {
-    if (!client.own.rotates) skipAfterRoleMismatch(client.own);
+    if (!client.state.rotates) skipAfterRoleMismatch(client.state);
     endStream(client, host);
   } else {
     becomeReady(client, host);
@@ -61,20 +61,20 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
 }
 
 function becomeReady(client: Client, host: Host): void {
-  const { own } = client;
-  const { endpoint } = own.stream!;
+  const { state } = client;
+  const { endpoint } = state.stream!;
   compute(client, host, IOREDIS_CONNECTION_READY_CPU_US);
-  own.status = 'ready';
-  own.attempts = 0;
-  if (own.options.failoverDetector) preferCurrentSentinel(own);
+  state.status = 'ready';
+  state.attempts = 0;
+  if (state.options.failoverDetector) preferCurrentSentinel(state);
   client.connectedTo = `${endpoint.host}:${endpoint.port}`;
-  const unanswered = own.sent.splice(0);
-  own.isStranded = false;
+  const unanswered = state.sent.splice(0);
+  state.hasOrphanedWrites = false;
   for (const sequence of unanswered) {
-    if (own.options.autoResendUnfulfilledCommands) transmit(client, host, sequence);
+    if (state.options.autoResendUnfulfilledCommands) transmit(client, host, sequence);
     else settle(client, host, sequence, 'CLOSED');
   }
-  for (const sequence of own.offline.splice(0)) transmit(client, host, sequence);
+  for (const sequence of state.offline.splice(0)) transmit(client, host, sequence);
 }
 
 /** Moves the Sentinel that reported the master to the front of the list. */
@@ -94,70 +94,70 @@ function skipAfterRoleMismatch(state: Ioredis): void {
  * for that.
  */
 export function endStream(client: Client, host: Host): void {
-  const { own } = client;
-  own.status = 'ending';
-  host.send(own.stream!.connection, { kind: 'PING' });
-  setTimer(client, host, TIMER.ending, own.options.disconnectTimeout);
+  const { state } = client;
+  state.status = 'ending';
+  host.send(state.stream!.connection, { kind: 'PING' });
+  setTimer(client, host, TIMER.ending, state.options.disconnectTimeout);
 }
 
 export function destroyStream(client: Client, host: Host): void {
-  closeLine(host, client.own.stream);
+  closeLine(host, client.state.stream);
   onStreamClosed(client, host, 'TIMEOUT');
 }
 
 export function onStreamClosed(client: Client, host: Host, reason: OwnRefusal): void {
-  const { own } = client;
-  for (const timer of [TIMER.connecting, TIMER.silence, TIMER.ending, TIMER.readyCheck])
+  const { state } = client;
+  for (const timer of [TIMER.connecting, TIMER.socketTimeout, TIMER.ending, TIMER.readyCheck])
     stopTimer(client, timer);
   compute(client, host, IOREDIS_CONNECTION_FAILURE_CPU_US);
   stopListening(client, host);
-  own.stream = null;
-  own.status = 'away';
-  if (!waitFor(client, host, TIMER.retry, own.options.retryStrategy, ++own.attempts)) {
+  state.stream = null;
+  state.status = 'away';
+  if (!waitFor(client, host, TIMER.retry, state.options.retryStrategy, ++state.attempts)) {
     giveUp(client, host, reason);
     return;
   }
-  const { maxRetriesPerRequest } = own.options;
-  if (maxRetriesPerRequest === null || own.attempts % (maxRetriesPerRequest + 1) !== 0) return;
+  const { maxRetriesPerRequest } = state.options;
+  if (maxRetriesPerRequest === null || state.attempts % (maxRetriesPerRequest + 1) !== 0) return;
   rejectAll(client, host, 'CLOSED');
 }
 
 export function giveUp(client: Client, host: Host, reason: OwnRefusal): void {
-  client.own.status = 'given-up';
+  client.state.status = 'given-up';
   rejectAll(client, host, reason);
 }
 
 function rejectAll(client: Client, host: Host, reason: OwnRefusal): void {
-  const { own } = client;
-  const rejected = own.isStranded ? own.offline.splice(0) : [...own.sent.splice(0), ...own.offline.splice(0)];
+  const { state } = client;
+  const rejected = state.hasOrphanedWrites ? state.offline.splice(0) : [...state.sent.splice(0), ...state.offline.splice(0)];
   for (const sequence of rejected) settle(client, host, sequence, reason);
 }
 
 export function onStreamReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const link = own.stream!;
-  if (own.status === 'greeting') {
-    setTimer(client, host, TIMER.silence, own.options.socketTimeout);
-    if (link.greetings === 0) onInfo(client, host, reply);
-    else if (--link.greetings === 0) checkReadiness(client, host);
+  const { state } = client;
+  const link = state.stream!;
+  if (state.status === 'greeting') {
+    setTimer(client, host, TIMER.socketTimeout, state.options.socketTimeout);
+    if (link.handshakeReplies === 0) onInfo(client, host, reply);
+    else if (--link.handshakeReplies === 0) checkReadiness(client, host);
     return;
   }
-  const sequence = own.isStranded ? undefined : own.sent.shift();
-  if (own.options.socketTimeout !== null) {
-    setTimer(client, host, TIMER.silence, own.sent.length > 0 ? own.options.socketTimeout : null);
+  const sequence = state.hasOrphanedWrites ? undefined : state.sent.shift();
+  if (state.options.socketTimeout !== null) {
+    setTimer(client, host, TIMER.socketTimeout, state.sent.length > 0 ? state.options.socketTimeout : null);
   }
   if (sequence !== undefined) settle(client, host, sequence, reply);
-  else if (own.status === 'ending') {
+  else if (state.status === 'ending') {
     closeLine(host, link);
     onStreamClosed(client, host, 'CLOSED');
   }
 }
 
 export function transmit(client: Client, host: Host, sequence: number): void {
-  const { own } = client;
-  sendWrite(client, host, own.stream!.connection, sequence);
-  own.sent.push(sequence);
-  if (own.options.socketTimeout !== null && client.timers[TIMER.silence] === NEVER) {
-    setTimer(client, host, TIMER.silence, own.options.socketTimeout);
+  const { state } = client;
+  sendWrite(client, host, state.stream!.connection, sequence);
+  state.sent.push(sequence);
+  if (state.options.socketTimeout !== null && client.timers[TIMER.socketTimeout] === NEVER) {
+    setTimer(client, host, TIMER.socketTimeout, state.options.socketTimeout);
   }
 }

@@ -30,18 +30,18 @@ const REDISCOVERY_RETRY_US = 1_000_000;
 
 /** Starts a rediscovery. If one is already running, it is repeated when it ends. */
 function rediscover(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.survey !== null) {
-    own.survey.again = true;
+  const { state } = client;
+  if (state.rediscovery !== null) {
+    state.rediscovery.mustRepeat = true;
     return;
   }
-  own.survey = { place: 0, replies: [], failures: 0, again: false, awaited: [] };
+  state.rediscovery = { sentinelIndex: 0, replies: [], failures: 0, mustRepeat: false, awaited: [] };
   beginRediscovery(client, host);
 }
 
 function beginRediscovery(client: Client, host: Host): void {
-  client.own.survey!.again = false;
-  restoreSentinels(client.own);
+  client.state.rediscovery!.mustRepeat = false;
+  restoreSentinels(client.state);
   askSentinel(client, host, 0);
 }
 
@@ -50,32 +50,32 @@ function restoreSentinels(state: NodeRedis): void {
 }
 
 function askSentinel(client: Client, host: Host, sentinelIndex: number): void {
-  const { own } = client;
-  const rediscovery = own.survey!;
-  const endpoint = own.sentinels[sentinelIndex];
+  const { state } = client;
+  const rediscovery = state.rediscovery!;
+  const endpoint = state.sentinels[sentinelIndex];
   if (endpoint === undefined) {
     onRediscoveryFailed(client, host);
     return;
   }
-  rediscovery.place = sentinelIndex;
+  rediscovery.sentinelIndex = sentinelIndex;
   rediscovery.replies.splice(0);
   createPeer(client, host, 'survey', endpoint);
 }
 
 function askNextSentinel(client: Client, host: Host): void {
-  askSentinel(client, host, client.own.survey!.place + 1);
+  askSentinel(client, host, client.state.rediscovery!.sentinelIndex + 1);
 }
 
 const SUBCOMMANDS = ['SENTINELS', 'MASTER', 'REPLICAS'];
 
-function sendQueries({ spec }: Client, host: Host, { line }: Peer): void {
+function sendQueries({ spec }: Client, host: Host, { link }: Peer): void {
   for (const subcommand of SUBCOMMANDS) {
-    host.send(line!.connection, { kind: 'SENTINEL', words: [subcommand, spec.masterName] });
+    host.send(link!.connection, { kind: 'SENTINEL', words: [subcommand, spec.masterName] });
   }
 }
 
 function onRediscoveryReply(client: Client, host: Host, sentinel: Peer, reply: Message): void {
-  const { replies } = client.own.survey!;
+  const { replies } = client.state.rediscovery!;
   replies.push(reply as Reply);
   if (reply.kind !== 'error' && replies.length < SUBCOMMANDS.length) return;
   destroy(client, host, sentinel);
@@ -90,8 +90,8 @@ const UNUSABLE_FLAGS = ['s_down', 'disconnected', 'failover_in_progress'];
  * in failover, the rediscovery fails without asking another Sentinel.
  */
 function matchConnections(client: Client, host: Host, sentinel: Endpoint): void {
-  const { own } = client;
-  const rediscovery = own.survey!;
+  const { state } = client;
+  const rediscovery = state.rediscovery!;
   const [sentinels, masterReply, replicas] = rediscovery.replies as [Reply, Reply, Reply];
   const master = toldOf(masterReply);
   if (master === null || hasFlag(master, UNUSABLE_FLAGS)) {
@@ -103,8 +103,8 @@ function matchConnections(client: Client, host: Host, sentinel: Endpoint): void 
     ...matchMasters(client, host, master.endpoint),
     ...matchReplicas(client, host, endpointsOf(replicas, UNUSABLE_FLAGS)),
   ];
-  const known = [...own.seeds, sentinel, ...endpointsOf(sentinels, UNUSABLE_FLAGS)];
-  own.sentinels = known.filter(
+  const known = [...state.seeds, sentinel, ...endpointsOf(sentinels, UNUSABLE_FLAGS)];
+  state.sentinels = known.filter(
     (each, position) => known.findIndex((other) => isSame(each, other)) === position,
   );
   if (rediscovery.awaited.length === 0) endRediscovery(client, host);
@@ -112,33 +112,33 @@ function matchConnections(client: Client, host: Host, sentinel: Endpoint): void 
 
 /** Notes that a connection is ready. A rediscovery ends when all connections that it opened are ready. */
 function onUsable(client: Client, host: Host, peer: Peer): void {
-  const rediscovery = client.own.survey;
+  const rediscovery = client.state.rediscovery;
   if (!rediscovery?.awaited.includes(peer)) return;
   rediscovery.awaited = rediscovery.awaited.filter((other) => other !== peer);
   if (rediscovery.awaited.length === 0) endRediscovery(client, host);
 }
 
 function endRediscovery(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.survey!.again) {
+  const { state } = client;
+  if (state.rediscovery!.mustRepeat) {
     beginRediscovery(client, host);
     return;
   }
-  own.survey = null;
+  state.rediscovery = null;
   const isInFlight =
-    client.subscription !== 0 || own.peers.some(({ sent }) => sent.includes(client.sequence));
+    client.subscription !== 0 || state.peers.some(({ sent }) => sent.includes(client.sequence));
   if (client.isWriting && !isInFlight) execute(client, host);
 }
 
 function onRediscoveryFailed(client: Client, host: Host): void {
-  const { own } = client;
-  const rediscovery = own.survey!;
+  const { state } = client;
+  const rediscovery = state.rediscovery!;
   rediscovery.awaited = [];
-  if (++rediscovery.failures <= own.options.maxCommandRediscovers) {
+  if (++rediscovery.failures <= state.options.maxCommandRediscovers) {
     setTimer(client, host, TIMER.pause, REDISCOVERY_RETRY_US);
     return;
   }
-  own.survey = null;
+  state.rediscovery = null;
   if (client.isWriting) reject(client, host, 'NOMASTER');
 }
 
@@ -151,14 +151,14 @@ function onRediscoveryFailed(client: Client, host: Host): void {
 const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odown', '+slave-reconf-done'];
 
 function matchListener(client: Client, host: Host, sentinel: Endpoint): Peer[] {
-  const listener = client.own.peers.find(({ use }) => use === 'listener');
+  const listener = client.state.peers.find(({ purpose }) => purpose === 'listener');
   if (listener !== undefined && isSame(listener.endpoint, sentinel)) return [];
   if (listener !== undefined) destroy(client, host, listener);
   return [createPeer(client, host, 'listener', sentinel)];
 }
 
-function subscribe(_client: Client, host: Host, { line }: Peer): void {
-  host.send(line!.connection, { kind: 'PSUBSCRIBE', patterns: PATTERNS });
+function subscribe(_client: Client, host: Host, { link }: Peer): void {
+  host.send(link!.connection, { kind: 'PSUBSCRIBE', patterns: PATTERNS });
 }
 
 function onListenerMessage(client: Client, host: Host, listener: Peer, message: Message): void {
@@ -171,9 +171,9 @@ function onListenerMessage(client: Client, host: Host, listener: Peer, message: 
  * rediscovery.
  */
 function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
-  const { own } = client;
-  own.sentinels = own.sentinels.filter((each) => !isSame(each, endpoint));
-  restoreSentinels(own);
+  const { state } = client;
+  state.sentinels = state.sentinels.filter((each) => !isSame(each, endpoint));
+  restoreSentinels(state);
   rediscover(client, host);
 }
 
@@ -194,11 +194,11 @@ function closePeer(client: Client, host: Host, peer: Peer): void {
 
 /** Replaces the whole master pool, unless one of its connections to `master` is ready. */
 function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
-  const { own } = client;
-  if (countReady(own.masters, master) > 0) return [];
-  for (const peer of own.masters) closePeer(client, host, peer);
-  own.masters = createPeers(client, host, 'master', master, own.options.masterPoolSize);
-  return own.masters;
+  const { state } = client;
+  if (countReady(state.masters, master) > 0) return [];
+  for (const peer of state.masters) closePeer(client, host, peer);
+  state.masters = createPeers(client, host, 'master', master, state.options.masterPoolSize);
+  return state.masters;
 }
 
 /**
@@ -206,44 +206,44 @@ function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
  * commands, including writes, wait for the connection to it.
  */
 function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]): Peer[] {
-  const { own } = client;
-  for (const peer of own.replicas) {
+  const { state } = client;
+  for (const peer of state.replicas) {
     if (!usable.some((each) => isSame(each, peer.endpoint))) closePeer(client, host, peer);
   }
-  const kept = own.replicas.filter(({ status }) => status !== 'closed');
+  const kept = state.replicas.filter(({ status }) => status !== 'closed');
   const added = usable.flatMap((address) =>
     createPeers(
       client,
       host,
       'replica',
       address,
-      Math.max(0, own.options.replicaPoolSize - countReady(kept, address)),
+      Math.max(0, state.options.replicaPoolSize - countReady(kept, address)),
     ),
   );
-  own.replicas = [...kept, ...added];
+  state.replicas = [...kept, ...added];
   return added;
 }
 
 // --- Commands ---------------------------------------------------------------------------------------------------
 
 /** Picks a connection round-robin. A resent command for the master keeps its index in the pool. */
-function nextPeer({ own, task, sequence }: Client): Peer | 'NOREPLICA' | undefined {
-  const { replicaPoolSize, masterPoolSize, reserveClient } = own.options;
+function nextPeer({ state, task, sequence }: Client): Peer | 'NOREPLICA' | undefined {
+  const { replicaPoolSize, masterPoolSize, reserveClient } = state.options;
   if (replicaPoolSize === 0 || task.command !== 'GET')
-    return own.masters[reserveClient ? 0 : sequence % masterPoolSize];
-  if (own.turn >= own.replicas.length) own.turn = 0;
-  return own.replicas[own.turn++] ?? 'NOREPLICA';
+    return state.masters[reserveClient ? 0 : sequence % masterPoolSize];
+  if (state.replicaIndex >= state.replicas.length) state.replicaIndex = 0;
+  return state.replicas[state.replicaIndex++] ?? 'NOREPLICA';
 }
 
 function execute(client: Client, host: Host): void {
-  const { own } = client;
-  if (own.survey !== null) return;
+  const { state } = client;
+  if (state.rediscovery !== null) return;
   const peer = nextPeer(client);
   if (peer === 'NOREPLICA') reject(client, host, peer);
   else if (peer?.status !== 'ready') rediscover(client, host);
   else {
     sendCommand(client, host, peer);
-    const { timeout, rejectInFlight } = own.options.commandOptions;
+    const { timeout, rejectInFlight } = state.options.commandOptions;
     if (rejectInFlight) setTimer(client, host, TIMER.command, timeout || null);
   }
 }
@@ -259,15 +259,15 @@ function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): vo
  * Handles a command on a lost connection: one for the master is resent after a rediscovery, and a read from a
  * replica fails.
  */
-function failCommand(client: Client, host: Host, { use, sent }: Peer, reason: OwnRefusal): void {
+function failCommand(client: Client, host: Host, { purpose, sent }: Peer, reason: OwnRefusal): void {
   if (!sent.splice(0).includes(client.sequence) || !client.isWriting) return;
-  if (use === 'master') retry(client, host, reason);
+  if (purpose === 'master') retry(client, host, reason);
   else reject(client, host, reason);
 }
 
 function retry(client: Client, host: Host, reason: OwnRefusal | string): void {
   stopTimer(client, TIMER.command);
-  if (++client.own.failures > client.own.options.maxCommandRediscovers) reject(client, host, reason);
+  if (++client.state.failures > client.state.options.maxCommandRediscovers) reject(client, host, reason);
   else rediscover(client, host);
 }
 
@@ -288,8 +288,8 @@ const HANDLERS: Readonly<Record<Use, Handlers>> = {
   replica: SERVER_HANDLERS,
 };
 
-function peerOf({ own }: Client, connection: ConnectionId): Peer | undefined {
-  return own.peers.find(({ line }) => line?.connection === connection);
+function peerOf({ state }: Client, connection: ConnectionId): Peer | undefined {
+  return state.peers.find(({ link }) => link?.connection === connection);
 }
 
 /**
@@ -298,8 +298,8 @@ function peerOf({ own }: Client, connection: ConnectionId): Peer | undefined {
  */
 function onPeerLost(client: Client, host: Host, peer: Peer, reason: OwnRefusal): void {
   disconnect(client, host, peer, reason === 'TIMEOUT' && peer.status !== 'connecting');
-  HANDLERS[peer.use].lost(client, host, peer, reason);
-  if (client.own.survey?.awaited.includes(peer)) onRediscoveryFailed(client, host);
+  HANDLERS[peer.purpose].lost(client, host, peer, reason);
+  if (client.state.rediscovery?.awaited.includes(peer)) onRediscoveryFailed(client, host);
 }
 
 export const nodeRedis: Library<NodeRedis> = {
@@ -312,7 +312,7 @@ export const nodeRedis: Library<NodeRedis> = {
   },
 
   write(client, host) {
-    client.own.failures = 0;
+    client.state.failures = 0;
     execute(client, host);
   },
 
@@ -331,13 +331,13 @@ export const nodeRedis: Library<NodeRedis> = {
     if (peer === undefined) return;
     noteActivity(client, host, peer);
     if (peer.status === 'greeting') {
-      if (onGreeted(client, host, peer)) HANDLERS[peer.use].ready(client, host, peer);
+      if (onGreeted(client, host, peer)) HANDLERS[peer.purpose].ready(client, host, peer);
     } else if (message.kind === 'message' || !takesPong(client, host, peer)) {
-      HANDLERS[peer.use].message(client, host, peer, message);
+      HANDLERS[peer.purpose].message(client, host, peer, message);
     }
   },
 
-  listened(client, host) {
+  subscriptionMessage(client, host) {
     const peer = peerOf(client, client.subscription);
     if (peer !== undefined) noteActivity(client, host, peer);
   },
@@ -347,7 +347,7 @@ export const nodeRedis: Library<NodeRedis> = {
     (client, host) => {
       const timedOut = attendPeers(client, host);
       if (timedOut !== undefined)
-        onPeerLost(client, host, timedOut, timedOut.line === null ? 'UNREACHABLE' : 'TIMEOUT');
+        onPeerLost(client, host, timedOut, timedOut.link === null ? 'UNREACHABLE' : 'TIMEOUT');
     },
     (client, host) => settle(client, host, client.sequence, 'TIMEOUT'),
     (client, host) => {
@@ -358,6 +358,6 @@ export const nodeRedis: Library<NodeRedis> = {
 };
 
 function scheduleScan(client: Client, host: Host): void {
-  const { scanInterval } = client.own.options;
+  const { scanInterval } = client.state.options;
   setTimer(client, host, TIMER.scan, scanInterval || null);
 }

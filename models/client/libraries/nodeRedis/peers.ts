@@ -30,46 +30,46 @@ const PING = -1;
 
 const isSentinel = (purpose: Use) => purpose === 'survey' || purpose === 'listener';
 
-function optionsOf({ own: { options } }: Client, { use }: Peer) {
-  return isSentinel(use) ? options.sentinelClientOptions : options.nodeClientOptions;
+function optionsOf({ state: { options } }: Client, { purpose }: Peer) {
+  return isSentinel(purpose) ? options.sentinelClientOptions : options.nodeClientOptions;
 }
 
 export function createPeer(client: Client, host: Host, purpose: Use, endpoint: Endpoint): Peer {
-  const { own } = client;
+  const { state } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
   const workUs =
     NODE_REDIS_CLIENT_CREATION_CPU_US +
-    (own.preparedFor === address ? 0 : drawFrom(client.queueLuck, NODE_REDIS_CLASS_CREATION_CPU_US));
+    (state.lastPeerAddress === address ? 0 : drawFrom(client.schedulerRng, NODE_REDIS_CLASS_CREATION_CPU_US));
   compute(client, host, workUs + helpersCostUs(client, workUs * NODE_REDIS_HELPER_THREAD_SHARE));
-  own.preparedFor = address;
+  state.lastPeerAddress = address;
   const peer: Peer = {
-    use: purpose,
+    purpose,
     endpoint,
     address,
-    line: null,
+    link: null,
     status: 'away',
     reconnects: 0,
     sent: [],
     dueUs: NEVER,
     pingUs: NEVER,
   };
-  own.peers.push(peer);
+  state.peers.push(peer);
   connect(client, host, peer);
   return peer;
 }
 
 /** Sets the timer that all peers share to their earliest deadline. */
-function resetTimer({ own, timers }: Client): void {
+function resetTimer({ state, timers }: Client): void {
   let nextUs = NEVER;
-  for (const { dueUs, pingUs } of own.peers) nextUs = Math.min(nextUs, dueUs, pingUs);
+  for (const { dueUs, pingUs } of state.peers) nextUs = Math.min(nextUs, dueUs, pingUs);
   timers[TIMER.peers] = nextUs;
 }
 
 function connect(client: Client, host: Host, peer: Peer): void {
   const { keepAlive, keepAliveInitialDelay, connectTimeout } = optionsOf(client, peer).socket;
   peer.status = 'connecting';
-  peer.line = openLine(host, peer.endpoint, nodeKeepAlive(keepAlive ? keepAliveInitialDelay : 0));
-  peer.dueUs = peer.line === null ? host.nowUs : firesAtUs(client, host, connectTimeout || null);
+  peer.link = openLine(host, peer.endpoint, nodeKeepAlive(keepAlive ? keepAliveInitialDelay : 0));
+  peer.dueUs = peer.link === null ? host.nowUs : firesAtUs(client, host, connectTimeout || null);
   resetTimer(client);
 }
 
@@ -79,7 +79,7 @@ function connect(client: Client, host: Host, peer: Peer): void {
  */
 export function onConnected(client: Client, host: Host, peer: Peer): void {
   peer.status = 'greeting';
-  greet(host, peer.line!, isSentinel(peer.use) ? client.spec.sentinels[0]! : client.spec);
+  greet(host, peer.link!, isSentinel(peer.purpose) ? client.spec.sentinels[0]! : client.spec);
   noteActivity(client, host, peer);
 }
 
@@ -93,7 +93,7 @@ export function noteActivity(client: Client, host: Host, peer: Peer): void {
 
 /** Counts a handshake reply. Returns true if it was the last one and the peer is ready. */
 export function onGreeted(client: Client, host: Host, peer: Peer): boolean {
-  if (--peer.line!.greetings > 0) return false;
+  if (--peer.link!.handshakeReplies > 0) return false;
   peer.status = 'ready';
   peer.reconnects = 0;
   schedulePing(client, host, peer);
@@ -110,7 +110,7 @@ function schedulePing(client: Client, host: Host, peer: Peer): void {
  * connection is closed before its PING is answered.
  */
 export function takesPong(client: Client, host: Host, peer: Peer): boolean {
-  if (peer.sent[0] !== PING || peer.use === 'survey') return false;
+  if (peer.sent[0] !== PING || peer.purpose === 'survey') return false;
   peer.sent.shift();
   schedulePing(client, host, peer);
   return true;
@@ -118,7 +118,7 @@ export function takesPong(client: Client, host: Host, peer: Peer): boolean {
 
 export function sendCommand(client: Client, host: Host, peer: Peer): void {
   client.connectedTo = peer.address;
-  sendWrite(client, host, peer.line!.connection, client.sequence);
+  sendWrite(client, host, peer.link!.connection, client.sequence);
   peer.sent.push(client.sequence);
   noteActivity(client, host, peer);
 }
@@ -127,12 +127,12 @@ export function sendCommand(client: Client, host: Host, peer: Peer): void {
  * Sends the PINGs and starts the reconnects that are due. Returns the first peer that has timed out, if any.
  */
 export function attendPeers(client: Client, host: Host): Peer | undefined {
-  const { peers } = client.own;
+  const { peers } = client.state;
   for (const peer of peers) {
     if (peer.status === 'away' && peer.dueUs <= host.nowUs) connect(client, host, peer);
     if (peer.pingUs > Math.min(host.nowUs, peer.dueUs)) continue;
     peer.pingUs = NEVER;
-    host.send(peer.line!.connection, { kind: 'PING' });
+    host.send(peer.link!.connection, { kind: 'PING' });
     peer.sent.push(PING);
     noteActivity(client, host, peer);
   }
@@ -146,8 +146,8 @@ export function attendPeers(client: Client, host: Host): Peer | undefined {
  */
 export function disconnect(client: Client, host: Host, peer: Peer, isSocketTimeout: boolean): void {
   const { reconnectStrategy } = optionsOf(client, peer).socket;
-  const givesUp = isSentinel(peer.use) || (isSocketTimeout && reconnectStrategy === RECONNECT);
-  const random = () => drawUint32(client.luck) / 0x100000000;
+  const givesUp = isSentinel(peer.purpose) || (isSocketTimeout && reconnectStrategy === RECONNECT);
+  const random = () => drawUint32(client.rng) / 0x100000000;
   const waitUs = givesUp ? null : delayUs(reconnectStrategy, peer.reconnects++, random);
   if (waitUs === null) {
     destroy(client, host, peer);
@@ -166,12 +166,12 @@ export function disconnect(client: Client, host: Host, peer: Peer, isSocketTimeo
 export function destroy(client: Client, host: Host, peer: Peer): void {
   closeSocket(host, peer);
   peer.status = 'closed';
-  client.own.peers = client.own.peers.filter((other) => other !== peer);
+  client.state.peers = client.state.peers.filter((other) => other !== peer);
   resetTimer(client);
 }
 
 function closeSocket(host: Host, peer: Peer): void {
-  closeLine(host, peer.line);
-  peer.line = null;
+  closeLine(host, peer.link);
+  peer.link = null;
   peer.pingUs = NEVER;
 }

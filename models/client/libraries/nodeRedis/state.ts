@@ -21,11 +21,11 @@ export type Use = 'survey' | 'listener' | 'master' | 'replica';
 
 /** An inner client object of node-redis: one connection, which keeps its address across reconnects. */
 export interface Peer {
-  readonly use: Use;
+  readonly purpose: Use;
   readonly endpoint: Endpoint;
   /** `host:port`. */
   readonly address: string;
-  line: Line | null;
+  link: Line | null;
   /** `greeting`: in the handshake. `away`: waiting to reconnect. `closed`: closed permanently. */
   status: 'connecting' | 'greeting' | 'ready' | 'away' | 'closed';
   reconnects: number;
@@ -39,12 +39,12 @@ export interface Peer {
 /** A running rediscovery of the topology. */
 export interface Survey {
   /** The index of the queried Sentinel. */
-  place: number;
+  sentinelIndex: number;
   readonly replies: Reply[];
   /** The number of consecutive failed attempts. */
   failures: number;
   /** True if another rediscovery was requested while this one was running. */
-  again: boolean;
+  mustRepeat: boolean;
   /** Connections that this rediscovery opened and that are not ready yet. */
   awaited: Peer[];
 }
@@ -53,16 +53,16 @@ export interface NodeRedis {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly seeds: readonly Endpoint[];
   /** The `host:port` of the most recently created client object. */
-  preparedFor: string;
+  lastPeerAddress: string;
   sentinels: Endpoint[];
-  survey: Survey | null;
+  rediscovery: Survey | null;
   /** All peers that are not closed. */
   peers: Peer[];
   /** The master and replica pools. A closed peer keeps its index until a rediscovery replaces it. */
   masters: Peer[];
   replicas: Peer[];
   /** The round-robin index into `replicas`. */
-  turn: number;
+  replicaIndex: number;
   /** The number of failed attempts of the current command. */
   failures: number;
 }
@@ -74,13 +74,13 @@ export function create({ options, sentinels }: ApplicationSpec): NodeRedis {
   return {
     options: optionsInForce(OPTIONS, options),
     seeds,
-    preparedFor: '',
+    lastPeerAddress: '',
     sentinels: [...seeds],
-    survey: null,
+    rediscovery: null,
     peers: [],
     masters: [],
     replicas: [],
-    turn: 0,
+    replicaIndex: 0,
     failures: 0,
   };
 }

@@ -35,13 +35,13 @@ const TIMER = { blocked: 0, backoff: 1 } as const;
 interface Sentinel {
   readonly address: SentinelAddress;
   /** Null if not connected. */
-  line: Line | null;
+  link: Line | null;
 }
 
 interface RedisPyState {
   readonly toSentinels: TimeOuts;
   readonly toMaster: TimeOuts;
-  readonly fewestOthers: number;
+  readonly minOtherSentinels: number;
   /** The retry policy for a failed step, and the exception names after which a command is retried. */
   readonly retry: Retry;
   readonly retriedAfter: readonly string[];
@@ -50,18 +50,18 @@ interface RedisPyState {
   /** What the blocking call is waiting for. */
   step: 'nothing' | 'sentinel' | 'master' | 'reply';
   /** The index of the queried Sentinel. */
-  asked: number;
+  sentinelIndex: number;
   /** The role being looked up. A reader falls back to the master if no Sentinel reports a replica. */
-  seeks: 'master' | 'replica';
+  wantedRole: 'master' | 'replica';
   /** The replicas still to try, and the round-robin index of the last first choice (-1 initially). */
   replicas: Endpoint[];
-  turn: number;
+  replicaIndex: number;
   master: Line | null;
   /** The address to connect to after a backoff. Null if the Sentinels are asked first. */
-  retriesAt: Endpoint | null;
+  retryAddress: Endpoint | null;
   /** Failure counts of the current connection attempt, the current master lookup and the current command. */
   connectFailures: number;
-  searchFailures: number;
+  lookupFailures: number;
   commandFailures: number;
 }
 
@@ -85,41 +85,41 @@ function createState({ options, sentinels, task }: ApplicationSpec): RedisPyStat
   return {
     toSentinels: timeOuts(hasSentinelKwargs ? sentinel.sentinel_kwargs : sentinel),
     toMaster: timeOuts(master_for),
-    fewestOthers: sentinel.min_other_sentinels,
+    minOtherSentinels: sentinel.min_other_sentinels,
     retry: retriedAfter.length > 0 ? master_for.retry : NO_RETRY,
     retriedAfter,
-    sentinels: sentinels.map((address) => ({ address, line: null })),
+    sentinels: sentinels.map((address) => ({ address, link: null })),
     step: 'nothing',
-    asked: 0,
-    seeks: 'master',
+    sentinelIndex: 0,
+    wantedRole: 'master',
     replicas: [],
-    turn: -1,
+    replicaIndex: -1,
     master: null,
-    retriesAt: null,
+    retryAddress: null,
     connectFailures: 0,
-    searchFailures: 0,
+    lookupFailures: 0,
     commandFailures: 0,
   };
 }
 
 function block(client: Client, host: Host, step: RedisPyState['step'], timeoutUs: number | null): void {
-  client.own.step = step;
+  client.state.step = step;
   setTimer(client, host, TIMER.blocked, timeoutUs);
 }
 
 // --- Master lookup ----------------------------------------------------------------------------------------------
 
 function startLookup(client: Client, host: Host): void {
-  client.own.connectFailures = 0;
-  client.own.seeks = client.task.command === 'GET' ? 'replica' : 'master';
+  client.state.connectFailures = 0;
+  client.state.wantedRole = client.task.command === 'GET' ? 'replica' : 'master';
   askSentinel(client, host, 0);
 }
 
 function askSentinel(client: Client, host: Host, index: number): void {
-  const { own } = client;
-  const sentinel = own.sentinels[index];
-  if (sentinel === undefined && own.seeks === 'replica') {
-    own.seeks = 'master';
+  const { state } = client;
+  const sentinel = state.sentinels[index];
+  if (sentinel === undefined && state.wantedRole === 'replica') {
+    state.wantedRole = 'master';
     askSentinel(client, host, 0);
     return;
   }
@@ -127,123 +127,123 @@ function askSentinel(client: Client, host: Host, index: number): void {
     onLookupFailed(client, host, 'NOMASTER');
     return;
   }
-  own.asked = index;
-  if (sentinel.line !== null) {
-    sendQuery(client, host, sentinel.line);
+  state.sentinelIndex = index;
+  if (sentinel.link !== null) {
+    sendQuery(client, host, sentinel.link);
     return;
   }
-  sentinel.line = openLine(host, sentinel.address, own.toSentinels.keepAlive);
-  if (sentinel.line === null) askSentinel(client, host, index + 1);
-  else block(client, host, 'sentinel', own.toSentinels.connectUs);
+  sentinel.link = openLine(host, sentinel.address, state.toSentinels.keepAlive);
+  if (sentinel.link === null) askSentinel(client, host, index + 1);
+  else block(client, host, 'sentinel', state.toSentinels.connectUs);
 }
 
 function sendQuery(client: Client, host: Host, { connection }: Line): void {
-  const { own, spec } = client;
+  const { state, spec } = client;
   compute(client, host, REDIS_PY_SENTINEL_QUERY_CPU_US);
   host.send(connection, {
     kind: 'SENTINEL',
-    words: own.seeks === 'master' ? ['MASTERS'] : ['REPLICAS', spec.masterName],
+    words: state.wantedRole === 'master' ? ['MASTERS'] : ['REPLICAS', spec.masterName],
   });
-  block(client, host, 'sentinel', own.toSentinels.replyUs);
+  block(client, host, 'sentinel', state.toSentinels.replyUs);
 }
 
 function skipSentinel(client: Client, host: Host): void {
-  const { own } = client;
-  const sentinel = own.sentinels[own.asked]!;
-  closeLine(host, sentinel.line);
-  sentinel.line = null;
-  askSentinel(client, host, own.asked + 1);
+  const { state } = client;
+  const sentinel = state.sentinels[state.sentinelIndex]!;
+  closeLine(host, sentinel.link);
+  sentinel.link = null;
+  askSentinel(client, host, state.sentinelIndex + 1);
 }
 
 const DOWN_FLAGS = ['s_down', 'o_down'];
 
 function onSentinelReply(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
-  const { line } = own.sentinels[own.asked]!;
-  if (line!.greetings > 0) line!.greetings--;
-  else if (own.seeks === 'master') onMasters(client, host, reply);
+  const { state } = client;
+  const { link } = state.sentinels[state.sentinelIndex]!;
+  if (link!.handshakeReplies > 0) link!.handshakeReplies--;
+  else if (state.wantedRole === 'master') onMasters(client, host, reply);
   else onReplicas(client, host, reply);
 }
 
 /** Picks replicas round-robin, starting at a random one. */
 function onReplicas(client: Client, host: Host, reply: Reply): void {
-  const { own } = client;
+  const { state } = client;
   const known = endpointsOf(reply, DOWN_FLAGS);
   if (known.length === 0) {
-    askSentinel(client, host, own.asked + 1);
+    askSentinel(client, host, state.sentinelIndex + 1);
     return;
   }
-  own.turn = own.turn < 0 ? drawBelow(client.luck, known.length) : (own.turn + 1) % known.length;
-  own.replicas = [...known.slice(own.turn), ...known.slice(0, own.turn)];
-  connectTo(client, host, own.replicas.shift()!);
+  state.replicaIndex = state.replicaIndex < 0 ? drawBelow(client.rng, known.length) : (state.replicaIndex + 1) % known.length;
+  state.replicas = [...known.slice(state.replicaIndex), ...known.slice(0, state.replicaIndex)];
+  connectTo(client, host, state.replicas.shift()!);
 }
 
 function onMasters(client: Client, host: Host, reply: Reply): void {
-  const { own, spec } = client;
-  const sentinel = own.sentinels[own.asked]!;
+  const { state, spec } = client;
+  const sentinel = state.sentinels[state.sentinelIndex]!;
   const master = allTold(reply).find(({ name }) => name === spec.masterName);
-  if (master === undefined || hasFlag(master, DOWN_FLAGS) || master.otherSentinels < own.fewestOthers) {
-    askSentinel(client, host, own.asked + 1);
+  if (master === undefined || hasFlag(master, DOWN_FLAGS) || master.otherSentinels < state.minOtherSentinels) {
+    askSentinel(client, host, state.sentinelIndex + 1);
     return;
   }
-  own.sentinels[own.asked] = own.sentinels[0]!;
-  own.sentinels[0] = sentinel;
+  state.sentinels[state.sentinelIndex] = state.sentinels[0]!;
+  state.sentinels[0] = sentinel;
   connectTo(client, host, master.endpoint);
 }
 
 // --- The connection to the master -------------------------------------------------------------------------------
 
 function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
-  const { own } = client;
-  own.master = openLine(host, endpoint, own.toMaster.keepAlive);
-  if (own.master === null) onLookupFailed(client, host, 'UNREACHABLE');
-  else block(client, host, 'master', own.toMaster.connectUs);
+  const { state } = client;
+  state.master = openLine(host, endpoint, state.toMaster.keepAlive);
+  if (state.master === null) onLookupFailed(client, host, 'UNREACHABLE');
+  else block(client, host, 'master', state.toMaster.connectUs);
 }
 
 /** Handles a failed connection attempt. After a timeout, the same address is retried first. */
 function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
-  const { own } = client;
-  const { endpoint } = own.master!;
+  const { state } = client;
+  const { endpoint } = state.master!;
   dropConnection(client, host);
-  const next = reason === 'TIMEOUT' ? undefined : own.replicas.shift();
+  const next = reason === 'TIMEOUT' ? undefined : state.replicas.shift();
   if (next !== undefined) connectTo(client, host, next);
-  else if (reason === 'TIMEOUT' && ++own.connectFailures <= own.retry.retries)
-    backOff(client, host, own.connectFailures, endpoint);
+  else if (reason === 'TIMEOUT' && ++state.connectFailures <= state.retry.retries)
+    backOff(client, host, state.connectFailures, endpoint);
   else onLookupFailed(client, host, reason);
 }
 
 /** Handles a failed master lookup. During a command retry, it counts as a failure of that retry. */
 function onLookupFailed(client: Client, host: Host, reason: OwnRefusal): void {
-  const { own } = client;
-  if (++own.searchFailures <= own.retry.retries) backOff(client, host, own.searchFailures, null);
-  else if (own.commandFailures > 0) onCommandFailed(client, host, reason);
+  const { state } = client;
+  if (++state.lookupFailures <= state.retry.retries) backOff(client, host, state.lookupFailures, null);
+  else if (state.commandFailures > 0) onCommandFailed(client, host, reason);
   else raise(client, host, reason);
 }
 
 function backOff(client: Client, host: Host, failures: number, retryAddress: Endpoint | null): void {
-  const sleepUs = backoffUs(client.own.retry, failures, client.luck);
-  client.own.retriesAt = retryAddress;
+  const sleepUs = backoffUs(client.state.retry, failures, client.rng);
+  client.state.retryAddress = retryAddress;
   block(client, host, 'nothing', null);
   setTimer(client, host, TIMER.backoff, Math.max(REDIS_PY_MIN_RETRY_DELAY_US, sleepUs));
 }
 
 function tryAgain(client: Client, host: Host): void {
-  const { retriesAt } = client.own;
-  if (retriesAt === null) startLookup(client, host);
-  else connectTo(client, host, retriesAt);
+  const { retryAddress } = client.state;
+  if (retryAddress === null) startLookup(client, host);
+  else connectTo(client, host, retryAddress);
 }
 
 function send(client: Client, host: Host): void {
-  const { own } = client;
-  sendWrite(client, host, own.master!.connection, client.sequence);
-  block(client, host, 'reply', own.toMaster.replyUs);
+  const { state } = client;
+  sendWrite(client, host, state.master!.connection, client.sequence);
+  block(client, host, 'reply', state.toMaster.replyUs);
 }
 
 function onConnected(client: Client, host: Host): void {
-  const link = client.own.master!;
+  const link = client.state.master!;
   const { user, password } = client.spec;
   client.connectedTo = `${link.endpoint.host}:${link.endpoint.port}`;
-  link.greetings = authenticate(host, link.connection, password, user);
+  link.handshakeReplies = authenticate(host, link.connection, password, user);
   send(client, host);
 }
 
@@ -263,20 +263,20 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 };
 
 function onCommandFailed(client: Client, host: Host, reason: OwnRefusal | string): void {
-  const { own } = client;
+  const { state } = client;
   dropConnection(client, host);
-  if (own.retriedAfter.includes(EXCEPTIONS[reason]!) && ++own.commandFailures <= own.retry.retries) {
-    own.searchFailures = 0;
-    backOff(client, host, own.commandFailures, null);
+  if (state.retriedAfter.includes(EXCEPTIONS[reason]!) && ++state.commandFailures <= state.retry.retries) {
+    state.lookupFailures = 0;
+    backOff(client, host, state.commandFailures, null);
   } else {
     raise(client, host, reason);
   }
 }
 
 function onReply(client: Client, host: Host, reply: Reply): void {
-  const link = client.own.master!;
-  if (link.greetings > 0) {
-    link.greetings--;
+  const link = client.state.master!;
+  if (link.handshakeReplies > 0) {
+    link.handshakeReplies--;
     return;
   }
   if (reply.kind !== 'error') {
@@ -290,8 +290,8 @@ function onReply(client: Client, host: Host, reply: Reply): void {
 }
 
 function dropConnection(client: Client, host: Host): void {
-  closeLine(host, client.own.master);
-  client.own.master = null;
+  closeLine(host, client.state.master);
+  client.state.master = null;
 }
 
 function raise(client: Client, host: Host, reason: OwnRefusal | string): void {
@@ -303,15 +303,15 @@ function raise(client: Client, host: Host, reason: OwnRefusal | string): void {
 
 function onStepFailed(client: Client, host: Host, reason: OwnRefusal): void {
   stopTimer(client, TIMER.blocked);
-  if (client.own.step === 'sentinel') skipSentinel(client, host);
-  else if (client.own.step === 'master') onConnectFailed(client, host, reason);
+  if (client.state.step === 'sentinel') skipSentinel(client, host);
+  else if (client.state.step === 'master') onConnectFailed(client, host, reason);
   else onCommandFailed(client, host, reason);
 }
 
 /** Returns the connection that the blocking call is waiting on; 0 if there is none. */
-function awaitedConnection({ step, sentinels, asked, master }: RedisPyState): ConnectionId {
+function awaitedConnection({ step, sentinels, sentinelIndex, master }: RedisPyState): ConnectionId {
   if (step === 'nothing') return 0;
-  return (step === 'sentinel' ? sentinels[asked]!.line : master)!.connection;
+  return (step === 'sentinel' ? sentinels[sentinelIndex]!.link : master)!.connection;
 }
 
 export const redisPy: Library<RedisPyState> = {
@@ -320,45 +320,45 @@ export const redisPy: Library<RedisPyState> = {
   start() {},
 
   write(client, host) {
-    const { own } = client;
-    own.searchFailures = 0;
-    own.commandFailures = 0;
-    if (own.master === null) startLookup(client, host);
+    const { state } = client;
+    state.lookupFailures = 0;
+    state.commandFailures = 0;
+    if (state.master === null) startLookup(client, host);
     else send(client, host);
   },
 
   connected(client, host, connection) {
-    const { own } = client;
-    if (awaitedConnection(own) !== connection) return;
-    if (own.step === 'master') {
+    const { state } = client;
+    if (awaitedConnection(state) !== connection) return;
+    if (state.step === 'master') {
       onConnected(client, host);
       return;
     }
-    const { address, line } = own.sentinels[own.asked]!;
-    line!.greetings = authenticate(host, connection, address.password, address.user);
-    sendQuery(client, host, line!);
+    const { address, link } = state.sentinels[state.sentinelIndex]!;
+    link!.handshakeReplies = authenticate(host, connection, address.password, address.user);
+    sendQuery(client, host, link!);
   },
 
   /** redis-py detects a closed idle connection before its next use, so no command fails. */
   lost(client, host, connection, reason) {
-    const { own } = client;
-    if (awaitedConnection(own) === connection) {
+    const { state } = client;
+    if (awaitedConnection(state) === connection) {
       onStepFailed(client, host, reason);
       return;
     }
-    if (own.master?.connection === connection) own.master = null;
-    for (const sentinel of own.sentinels) if (sentinel.line?.connection === connection) sentinel.line = null;
+    if (state.master?.connection === connection) state.master = null;
+    for (const sentinel of state.sentinels) if (sentinel.link?.connection === connection) sentinel.link = null;
   },
 
   receive(client, host, connection, message) {
-    const { own } = client;
-    if (awaitedConnection(own) !== connection) return;
-    if (own.step === 'sentinel') onSentinelReply(client, host, message as Reply);
+    const { state } = client;
+    if (awaitedConnection(state) !== connection) return;
+    if (state.step === 'sentinel') onSentinelReply(client, host, message as Reply);
     else onReply(client, host, message as Reply);
   },
 
   /** `listen()` waits for the next message with the same timeout as any other reply. */
-  listened: (client, host) => block(client, host, 'reply', client.own.toMaster.replyUs),
+  subscriptionMessage: (client, host) => block(client, host, 'reply', client.state.toMaster.replyUs),
 
   timers: [(client, host) => onStepFailed(client, host, 'TIMEOUT'), tryAgain],
 };

@@ -34,7 +34,7 @@ export interface Evidence {
   /** Simulates a crash of the master. The result is cached. */
   crash(): Trial;
   /** Simulates a 30 s partition that isolates the master. The result is cached. */
-  cut(): Trial;
+  partition(): Trial;
 }
 
 export function evidenceOf(
@@ -58,7 +58,7 @@ export function evidenceOf(
     deployment,
     ...initialFacts,
     crash: lazy(() => simulate({ scenario, isDeployment: true, path }, seed)),
-    cut: lazy(() =>
+    partition: lazy(() =>
       simulate({ scenario: { ...scenario, clients, timeline }, isDeployment: false, path }, seed),
     ),
   };

@@ -16,7 +16,7 @@ export interface Answer {
 }
 
 interface Topic {
-  readonly speaks: RegExp;
+  readonly pattern: RegExp;
   /** Set if the topic is also checked in prose, not only in checklist items. */
   readonly isClaim?: true;
   answer(evidence: Evidence, text: string): Answer;
@@ -36,11 +36,11 @@ function parseLimitMs(text: string): number | null {
 
 const TOPICS: readonly Topic[] = [
   {
-    speaks:
+    pattern:
       /\bsynchronous(?:ly)? replicat|\breplication is synchronous|\bbefore (?:the )?ACK\b|\bsynchrone Replikation/i,
     isClaim: true,
     answer(evidence) {
-      const lost = lostIn(evidence.cut());
+      const lost = lostIn(evidence.partition());
       const cost =
         lost === 0
           ? ''
@@ -49,7 +49,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
+    pattern: /\b(?:zero|no|without) downtime\b|\bohne Ausfall/i,
     isClaim: true,
     answer: (evidence) =>
       definiteAnswer(
@@ -58,7 +58,7 @@ const TOPICS: readonly Topic[] = [
       ),
   },
   {
-    speaks: /\bdata (?:integrity|loss|intact)|\bno (?:data|writes?) (?:is |are )?lost|Datenverlust/i,
+    pattern: /\bdata (?:integrity|loss|intact)|\bno (?:data|writes?) (?:is |are )?lost|Datenverlust/i,
     isClaim: true,
     answer(evidence) {
       const lost =
@@ -72,7 +72,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks: /\bfail-?over\b|\btakes? over\b|Ausfalltest|Umschalt/i,
+    pattern: /\bfail-?over\b|\btakes? over\b|Ausfalltest|Umschalt/i,
     isClaim: true,
     answer(evidence, text) {
       const { tests } = evidence.crash();
@@ -88,7 +88,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks:
+    pattern:
       /\bcontainers?\b.*\b(?:healthy|run|running|up|started)\b|\ball (?:nodes|services)\b.*\b(?:up|running|healthy)\b|Container laufen/i,
     answer({ start, unhealthy }) {
       const nodes = [...start.nodes.values()];
@@ -99,7 +99,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks:
+    pattern:
       /\breplication (?:lag|delay)|\breplicas? (?:are |is )?(?:in sync|connected|synced|healthy)|\blag\b/i,
     answer({ start }) {
       const replicas = [...start.nodes.values()].filter(({ role }) => role === 'replica');
@@ -111,7 +111,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks:
+    pattern:
       /\bsentinels?\b.*\b(?:detect|monitor|agree|see|know|watch|connected)|Sentinels? (?:kennen|sehen)/i,
     answer({ deployment, start }) {
       const up = deployment.sentinels.filter(({ name }) => start.nodes.get(name)?.isUp === true).length;
@@ -123,7 +123,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks: /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
+    pattern: /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
     answer: ({ published }) =>
       definiteAnswer(
         published.length === 0,
@@ -133,7 +133,7 @@ const TOPICS: readonly Topic[] = [
       ),
   },
   {
-    speaks: /\bpasswords?\b|\bauthenticat|\bPasswort|contraseña/i,
+    pattern: /\bpasswords?\b|\bauthenticat|\bPasswort|contraseña/i,
     answer({ deployment, text }) {
       const unprotected = deployment.redis.find(
         ({ config }) => config.requirepass === '' && config.users.length === 0,
@@ -148,7 +148,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks: /\bbackups?\b|\bpersisten|\bRDB\b|\bAOF\b|Sicherung/i,
+    pattern: /\bbackups?\b|\bpersisten|\bRDB\b|\bAOF\b|Sicherung/i,
     answer({ deployment }, text) {
       const masters = deployment.redis.filter(({ config }) => config.replicaof === null);
       const rdb = masters.every(({ config }) => config.save.length > 0);
@@ -162,7 +162,7 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    speaks: /\bquorum\b/i,
+    pattern: /\bquorum\b/i,
     answer({ deployment }, text) {
       const quorum = deployment.sentinels[0]?.config.masters[0]?.quorum ?? 0;
       const statedQuorum = /quorum\D{0,12}(\d+)/i.exec(text)?.[1];
@@ -176,5 +176,5 @@ const TOPICS: readonly Topic[] = [
 ];
 
 export function topicOf(text: string): Topic | undefined {
-  return TOPICS.find(({ speaks }) => speaks.test(text));
+  return TOPICS.find(({ pattern }) => pattern.test(text));
 }

@@ -24,7 +24,7 @@ export function mastersNamed(lineResults: readonly Outcome[], nodeAt: NodeAt): r
     .flatMap((record) => {
       const index = record.args.findIndex((arg) => /^get-(?:master|primary)-addr-by-name$/i.test(arg));
       const [, address, port] =
-        index < 0 ? [] : (ADDRESS.exec(record.answer.stdout.replace(/\r/g, '').trim()) ?? []);
+        index < 0 ? [] : (ADDRESS.exec(record.result.stdout.replace(/\r/g, '').trim()) ?? []);
       if (address === undefined || port === undefined) return [];
       const master = record.args[index + 1] ?? '';
       return [{ master, node: nodeAt(address, Number(port)), address, port, record }];
@@ -49,7 +49,7 @@ export function rolesShown(lineResults: readonly Outcome[]): readonly ('master' 
   const queries = lineResults
     .flatMap(({ records }) => records)
     .filter(({ args }) => /\b(?:role|info)\b/i.test(args.join(' ')));
-  return queries.flatMap(({ answer }) => rolesIn(answer.stdout.replace(/\r/g, '')).slice(0, 1));
+  return queries.flatMap(({ result }) => rolesIn(result.stdout.replace(/\r/g, '')).slice(0, 1));
 }
 
 /**

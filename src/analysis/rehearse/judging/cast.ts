@@ -19,10 +19,10 @@ const DISRUPTIVE_COMMAND =
 export class Disruptions {
   #last: Pick<Cast, 'mastersBefore' | 'disruptedNodes'> = { mastersBefore: new Map(), disruptedNodes: [] };
 
-  after({ lineResults }: StepRun, { site }: DockerHost): Pick<Cast, 'mastersBefore' | 'disruptedNodes'> {
+  update({ lineResults }: StepRun, { runtime }: DockerHost): Pick<Cast, 'mastersBefore' | 'disruptedNodes'> {
     const first = lineResults.flatMap(({ records }) => records).find(isDisruption);
     if (first === undefined) return this.#last;
-    const containers = site.containers.filter(
+    const containers = runtime.containers.filter(
       ({ name, service }) => first.args.includes(name) || first.args.includes(service.name),
     );
     this.#last = { mastersBefore: first.masters, disruptedNodes: containers.flatMap(({ nodes }) => nodes) };
@@ -35,11 +35,11 @@ export function isDisruption({ args, command }: Act): boolean {
 }
 
 export function castOf(
-  { site, data }: DockerHost,
+  { runtime, data }: DockerHost,
   lastDisruption: Pick<Cast, 'mastersBefore' | 'disruptedNodes'>,
 ): Cast {
-  const { cluster } = site.play;
-  const { redis, sentinels } = site.deployment;
+  const { cluster } = runtime.simulation;
+  const { redis, sentinels } = runtime.deployment;
   const { machines } = cluster.world.state;
   const endpoints = redis.map(({ name, config }) => ({
     node: name,
@@ -50,7 +50,7 @@ export function castOf(
   const name = (text: string, node: string) =>
     nodesByName.set(text, [...(nodesByName.get(text) ?? []), node]);
   for (const { name: node } of redis) {
-    const container = site.containerOf(node);
+    const container = runtime.containerOf(node);
     for (const text of new Set([
       node,
       ...(container === undefined ? [] : [container.name, container.service.name]),
@@ -58,15 +58,15 @@ export function castOf(
       name(text, node);
   }
   const resolverNode = sentinels[0]?.name ?? redis[0]!.name;
-  const nodesWithVolume = site.containers
+  const nodesWithVolume = runtime.containers
     .flatMap(({ nodes }) => nodes)
     .filter((node) => data.folderOf(node)?.startsWith('/var/lib/docker/volumes/'));
   return {
     nodeAt: (host, port) => nodeAt(cluster, { host, port }, resolverNode) ?? null,
-    named: nodesByName,
-    places: endpoints,
+    nodesByName,
+    endpoints,
     ...lastDisruption,
-    isWatched: sentinels.length > 0,
+    hasSentinels: sentinels.length > 0,
     keptVolumes: nodesWithVolume.map((node) => data.folderOf(node)!.split('/')[5]!),
   };
 }

@@ -19,15 +19,15 @@ import {
 export interface Cast {
   readonly nodeAt: NodeAt;
   /** Maps a service, container or node name to its Redis nodes. */
-  readonly named: ReadonlyMap<string, readonly string[]>;
+  readonly nodesByName: ReadonlyMap<string, readonly string[]>;
   /** Address and port of every Redis server. */
-  readonly places: readonly { readonly node: string; readonly address: string; readonly port: number }[];
+  readonly endpoints: readonly { readonly node: string; readonly address: string; readonly port: number }[];
   /** Master name → master node, before the latest disruptive command. */
   readonly mastersBefore: ReadonlyMap<string, string>;
   /** The nodes that the latest disruptive command targeted. */
   readonly disruptedNodes: readonly string[];
   /** Whether the deployment has Sentinels; without them no failover happens. */
-  readonly isWatched: boolean;
+  readonly hasSentinels: boolean;
   /** Named volumes that hold Redis data and so outlive their containers. */
   readonly keptVolumes: readonly string[];
 }
@@ -67,19 +67,19 @@ const MASTER_KEYWORD = new RegExp(
 );
 
 /** Returns the nodes that a text refers to by address, last octet, port or name. */
-function referencedNodes(text: string, { places, named }: Cast): Set<string> {
+function referencedNodes(text: string, { endpoints, nodesByName }: Cast): Set<string> {
   const referenced = new Set<string>();
   const isAboutMaster = MASTER_KEYWORD.test(text);
-  for (const { node, address, port } of places) {
+  for (const { node, address, port } of endpoints) {
     const lastOctet = address.slice(address.lastIndexOf('.')).replace('.', '\\.');
     const addressPattern = new RegExp(
       `(?<![\\d.])${address.replaceAll('.', '\\.')}(?![\\d])|(?<![\\w.])${lastOctet}(?![\\w.]|\\.\\d)`,
     );
-    const isPortUnique = isAboutMaster && places.filter((endpoint) => endpoint.port === port).length === 1;
+    const isPortUnique = isAboutMaster && endpoints.filter((endpoint) => endpoint.port === port).length === 1;
     if (addressPattern.test(text) || (isPortUnique && new RegExp(`(?<![\\d:.])${port}(?!\\d)`).test(text)))
       referenced.add(node);
   }
-  for (const [name, nodes] of isAboutMaster ? named : []) {
+  for (const [name, nodes] of isAboutMaster ? nodesByName : []) {
     if (new RegExp(`(?<![\\w-])${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?![\\w-])`).test(text))
       for (const node of nodes) referenced.add(node);
   }
@@ -136,7 +136,7 @@ function checkFailover({ text, lineResults, run, context }: ClaimInput): Verdict
   if (CONDITIONAL_CLAUSE.test(text.slice(0, CHANGED.exec(text)!.index))) return null;
   const isNegated =
     NOT.test(text.slice(0, CHANGED.exec(text)!.index + 1)) && !/\bnot (?:that|the)\b/i.test(text);
-  if (!context.isWatched)
+  if (!context.hasSentinels)
     return isNegated || context.disruptedNodes.length === 0
       ? null
       : violated('nobody takes over: there is no Sentinel');
@@ -203,7 +203,7 @@ function combinedOutput(lineResults: readonly Outcome[]): string {
 
 /** Checks that text in backticks that looks like a reply appears in the output. */
 function checkQuotedOutput({ text, lineResults, run }: ClaimInput): Verdict {
-  if (!lineResults.some(({ records }) => records.some(({ answer }) => answer.stdout !== ''))) return null;
+  if (!lineResults.some(({ records }) => records.some(({ result }) => result.stdout !== ''))) return null;
   const commandText = run.step.lines.map((line) => line.text).join('\n');
   const quoted = [...text.matchAll(/`([^`]+)`/g)].map(([, each = '']) => each.trim());
   const unquoted = /\bOK \d+ usable Sentinels\b/.exec(text)?.[0];
@@ -259,7 +259,7 @@ function checkAllHealthy({ text, lineResults, context }: ClaimInput): Verdict {
   const lines = lineResults.flatMap(({ stdout }) => stdout.split('\n'));
   const unhealthyLine = lines.find((line) => line.includes('(unhealthy)'));
   if (unhealthyLine === undefined) return lines.some((line) => line.includes('(healthy)')) ? HOLDS : null;
-  const name = [...context.named.keys()].find((each) => unhealthyLine.includes(each)) ?? 'one of them';
+  const name = [...context.nodesByName.keys()].find((each) => unhealthyLine.includes(each)) ?? 'one of them';
   return violated(`${name} is unhealthy`);
 }
 

@@ -26,7 +26,7 @@ export class Written {
   readonly #keys = new Set<string>();
 
   /** Reports each read in the step that returns nothing for a key written earlier. */
-  missing({ lineResults }: StepRun): Finding[] {
+  findMissing({ lineResults }: StepRun): Finding[] {
     return lineResults.flatMap((lineResult) =>
       lineResult.records.flatMap((record) => this.#checkCommand(lineResult, record)),
     );
@@ -40,7 +40,7 @@ export class Written {
     if (del >= 0) for (const each of record.args.slice(del + 1)) this.#keys.delete(each);
     if (WRITE_COMMANDS.test(name)) this.#keys.add(key);
     if (!READ_COMMANDS.test(name) || !this.#keys.has(key)) return [];
-    const answer = record.answer.stdout.replace(/\(integer\)|[\s"]/g, '');
+    const answer = record.result.stdout.replace(/\(integer\)|[\s"]/g, '');
     const isEmpty = answer === '' || answer === '0' || answer === '(nil)' || answer === '(emptyarray)';
     return isEmpty
       ? [{ kind: 'data', line, what: `${key} is gone: the answer is ${answer === '' ? 'empty' : answer}` }]

@@ -57,7 +57,7 @@ function explainError(message: string): string {
 const INTERRUPTED_EXIT_CODE = 130;
 
 /** Returns the first error message of a command, or null if it succeeded. */
-export function errorIn({ command, answer: { stdout, stderr, exitCode } }: Act): string | null {
+export function errorIn({ command, result: { stdout, stderr, exitCode } }: Act): string | null {
   const isCli = /-cli$/.test(command);
   const cliError = isCli
     ? (/^AUTH failed: (WRONGPASS .+)$/m.exec(stderr)?.[1] ??
@@ -102,7 +102,7 @@ function findEmptyGrep({ text, line, stdout, records }: Outcome): Finding[] {
   const pattern = /\|\s*e?grep\s+(?!-[a-zA-Z]*[vqc])(?:-\S+\s+)*(?:"([^"]+)"|'([^']+)'|(\S+))\s*$/.exec(
     text.replace(/\s+#.*$/, ''),
   );
-  const hasAnswer = records.some(({ answer }) => answer.stdout.trim() !== '');
+  const hasAnswer = records.some(({ result }) => result.stdout.trim() !== '');
   if (pattern === null || stdout.trim() !== '' || !hasAnswer) return [];
   return [
     {
@@ -117,7 +117,7 @@ function findEmptyGrep({ text, line, stdout, records }: Outcome): Finding[] {
 const FAILURE_MESSAGE = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
 
 function findPrintedFailure({ line, stdout, records }: Outcome): Finding[] {
-  const replyLines = new Set(records.flatMap(({ answer }) => answer.stdout.split('\n')));
+  const replyLines = new Set(records.flatMap(({ result }) => result.stdout.split('\n')));
   const scriptLines = stdout.split('\n').filter((text) => !replyLines.has(text));
   const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
   return failureLine === undefined

@@ -47,7 +47,7 @@ function checkPrintedMessages(run: StepRun, context: Cast): Finding[] {
   return run.lineResults.flatMap(({ stdout, line }, index) => {
     const scope = run.lineResults.slice(0, index + 1);
     const replyLines = new Set(
-      scope.flatMap(({ records }) => records).flatMap(({ answer }) => answer.stdout.split('\n')),
+      scope.flatMap(({ records }) => records).flatMap(({ result }) => result.stdout.split('\n')),
     );
     if (replyLines.size === 0) return [];
     const scriptLines = stdout.split('\n').filter((text) => /[a-z]{3}/i.test(text) && !replyLines.has(text));
@@ -86,7 +86,7 @@ function checkSampleFields({ step, lineResults }: StepRun): Finding[] {
 }
 
 /** Compares the roles and container health in the runbook's sample output with the actual output. */
-function checkSampleState({ step, lineResults }: StepRun, { named }: Cast): Finding[] {
+function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: Cast): Finding[] {
   const sample = step.sampleOutput.join('\n');
   const output = lineResults.map(({ stdout }) => stdout).join('\n');
   const [expected, actual] = [rolesIn(sample), rolesShown(lineResults)];
@@ -95,7 +95,7 @@ function checkSampleState({ step, lineResults }: StepRun, { named }: Cast): Find
   const role = mismatch === 'master' ? 'master, not slave' : 'slave, not master';
   const showsHealth = (text: string, name: string, health: string) =>
     text.split('\n').some((line) => line.includes(name) && line.includes(`(${health})`));
-  const unhealthy = [...named.keys()].find(
+  const unhealthy = [...nodesByName.keys()].find(
     (name) => showsHealth(sample, name, 'healthy') && showsHealth(output, name, 'unhealthy'),
   );
   const findings = [
@@ -146,9 +146,9 @@ export class Judge {
   /** Sentences between two steps that were already checked against the earlier step. */
   readonly #checkedSentences = new Set<string>();
 
-  judge(run: StepRun, context: Cast): Judgement {
+  evaluate(run: StepRun, context: Cast): Judgement {
     const records = run.lineResults.flatMap((lineResult) => lineResult.records);
-    const missing = this.#writtenKeys.missing(run);
+    const missing = this.#writtenKeys.findMissing(run);
     const affectsCluster =
       records.some(({ command }) => CLUSTER_COMMAND.test(command)) ||
       run.lineResults.some(({ text }) => SLEEP_COMMAND.test(text));

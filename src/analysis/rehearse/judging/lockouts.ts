@@ -31,7 +31,7 @@ export function lockedOut(runtime: DockerRuntime): readonly string[] {
       config.replicaof !== null && config.masteruser === '' && !canLogIn(master.state, config.masterauth),
   );
   const lockedOutSentinels = sentinels.filter(({ name }) => {
-    const process = processOf(runtime.play.cluster, name);
+    const process = processOf(runtime.simulation.cluster, name);
     if (process.status === 'down' || process.status === 'booting') return false;
     const { instances, masterIds } = process.state as SentinelState;
     const monitored = instances[masterIds[0]!];

@@ -30,12 +30,12 @@ const functionNameOf = (text: string): string => /[\w-]+(?=\s*(?:\(\)|\{))/.exec
 
 interface Section {
   readonly lines: TypedLine[];
-  readonly words: Sentence[];
+  readonly sentences: Sentence[];
   /**
    * Whether the section has a real command. A later message is that command's result or starts the next
    * section.
    */
-  hasDone: boolean;
+  hasCommand: boolean;
 }
 
 function isRealCommand(text: string): boolean {
@@ -84,7 +84,7 @@ export function readsArguments(source: string): boolean {
 export function readScript(file: string, source: string): Runbook {
   const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
   const sections: Section[] = [];
-  let current: Section = { lines: [], words: [], hasDone: false };
+  let current: Section = { lines: [], sentences: [], hasCommand: false };
   const stepFunctions = findStepFunctions(source);
   /** True inside a step function, whose body counts as top-level code. */
   let isInStepFunction = false;
@@ -92,7 +92,7 @@ export function readScript(file: string, source: string): Runbook {
   let wasBlank = false;
   const startSection = () => {
     if (current.lines.length > 0) sections.push(current);
-    current = { lines: [], words: [], hasDone: false };
+    current = { lines: [], sentences: [], hasCommand: false };
   };
   for (const each of lines) {
     const { text, line } = each;
@@ -100,7 +100,7 @@ export function readScript(file: string, source: string): Runbook {
     const comment = COMMENT.exec(text)?.[1];
     const level = isInStepFunction ? depth - 1 : depth;
     if (
-      current.hasDone &&
+      current.hasCommand &&
       level === 0 &&
       (comment !== undefined || (message !== null && (wasBlank || /^\W*(?:step\s*)?\d/i.test(message))))
     )
@@ -110,15 +110,15 @@ export function readScript(file: string, source: string): Runbook {
       isInStepFunction = stepFunctions.has(functionNameOf(text));
     }
     current.lines.push(each);
-    if (!current.hasDone) current.words.push(...sentencesIn(message ?? comment ?? '', line));
-    if (isRealCommand(text)) current.hasDone = true;
+    if (!current.hasCommand) current.sentences.push(...sentencesIn(message ?? comment ?? '', line));
+    if (isRealCommand(text)) current.hasCommand = true;
     depth = depthAfter(text, depth);
     wasBlank = text.trim() === '';
   }
   startSection();
   const steps = sections
-    .filter(({ hasDone }) => hasDone)
-    .map(({ lines: sectionLines, words }, index): Step => {
+    .filter(({ hasCommand }) => hasCommand)
+    .map(({ lines: sectionLines, sentences }, index): Step => {
       const code = sectionLines.filter(({ text }) => !/^\s*(?:#|$)/.test(text));
       const isDefinition = FUNCTION_DEFINITION.test(code[0]?.text ?? '');
       const isStepFunction = isDefinition && stepFunctions.has(functionNameOf(code[0]!.text));
@@ -127,11 +127,11 @@ export function readScript(file: string, source: string): Runbook {
         n: index + 1,
         line: first.line,
         lines: sectionLines,
-        before: words,
+        before: sentences,
         after: [],
         sampleOutput: [],
         skipReason: isDefinition && !isStepFunction ? 'it only defines what others call' : null,
-        title: words[0]?.text ?? '',
+        title: sentences[0]?.text ?? '',
       };
     });
   return { file, kind: 'script', text: source, steps, checklist: [], prose: [], stepFunctions };

@@ -26,9 +26,9 @@ export interface QueueConnection {
   /** The name of the queue. */
   readonly name: string;
   /** Counts the connected peers that have this role and the same build. */
-  count(role: Role): Promise<number>;
+  countPeers(role: Role): Promise<number>;
   /** Closes the main connection and stops all others from reconnecting to an unreachable Redis. */
-  leave(): void;
+  close(): void;
 }
 
 type RetryStrategy = (times: number) => number | null;
@@ -113,7 +113,7 @@ export async function enter(
     address,
     connection,
     name: `sentinelsim-${VERSION}-${build}`,
-    leave: close,
-    count: async (peerRole) => (await listPeerBuilds(peerRole)).filter((each) => each === ownBuild).length,
+    close,
+    countPeers: async (peerRole) => (await listPeerBuilds(peerRole)).filter((each) => each === ownBuild).length,
   };
 }

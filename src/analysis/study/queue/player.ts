@@ -102,12 +102,12 @@ class QueueExecutor implements JobExecutor {
 
   async close(): Promise<void> {
     await atMost(Promise.all([this.#events.close(), this.#queue.close()]), SHUTDOWN_TIMEOUT_MS);
-    this.#queueConnection.leave();
+    this.#queueConnection.close();
   }
 }
 
-async function warnIfNoWorkers({ address: { text }, count }: QueueConnection, log: (text: string) => void) {
-  if ((await count('worker')) === 0)
+async function warnIfNoWorkers({ address: { text }, countPeers }: QueueConnection, log: (text: string) => void) {
+  if ((await countPeers('worker')) === 0)
     log(`No worker is at ${text} yet. On each machine that shall help: sentinelsim worker ${text}`);
 }
 

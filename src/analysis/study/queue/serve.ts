@@ -21,14 +21,14 @@ export interface Serving {
   readonly processes: number;
   readonly stop: AbortSignal;
   /** Called when the worker is ready to take jobs. */
-  readonly ready: () => void;
-  readonly tell: (text: string) => void;
+  readonly onReady: () => void;
+  readonly log: (text: string) => void;
 }
 
 /** @returns the number of finished runs. */
 export async function serve(address: QueueAddress, build: string, options: Serving): Promise<number> {
-  const { worker, processes, stop, ready, tell } = options;
-  const { bullmq, name, connection, leave } = await enter('worker', address, build, tell, stop);
+  const { worker, processes, stop, onReady, log } = options;
+  const { bullmq, name, connection, close } = await enter('worker', address, build, log, stop);
   const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
   let runs = 0;
   const execute = async (job: Job): Promise<Played> => {
@@ -50,10 +50,10 @@ export async function serve(address: QueueAddress, build: string, options: Servi
   });
   queue.on('error', () => {});
   await queue.waitUntilReady();
-  ready();
+  onReady();
   if (!stop.aborted) await new Promise((resolve) => stop.addEventListener('abort', resolve, { once: true }));
   await atMost(queue.close(), SHUTDOWN_TIMEOUT_MS);
   pool.close();
-  leave();
+  close();
   return runs;
 }

@@ -16,7 +16,7 @@ export function actOf(action: Action): RecordedAction {
 
 /** Returns the meaning of a recorded action. Undefined for an action that only other recorders produce. */
 export function meaningOf({ do: name, args }: RecordedAction): Meaning | undefined {
-  const meanings = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.means;
+  const meanings = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.meanings;
   const lastArg = isDuration(args.at(-1)) ? args.at(-2) : args.at(-1);
   return meanings?.find(({ when }) => when === undefined || when === lastArg);
 }
@@ -70,5 +70,5 @@ export function happening(action: RecordedAction, nameOf = (node: string) => nod
   const where = groups
     .map((group) => list(group.map(nameOf)))
     .join(action.do === 'cut-one-way' ? ' → ' : ' | ');
-  return `${meaningOf(action)?.happens ?? action.do}${where === '' ? '' : `: ${where}`}`;
+  return `${meaningOf(action)?.description ?? action.do}${where === '' ? '' : `: ${where}`}`;
 }

@@ -7,7 +7,7 @@ import { descriptionOf } from './descriptions.ts';
 /** Formats an entry as an instruction, without its start time: `cut r1 off from everyone, for 20 s`. */
 export function entryWords({ verb }: TimelineEntry): string {
   const forUs = forUsOf(verb);
-  const instruction = descriptionOf(verb).order(verb);
+  const instruction = descriptionOf(verb).instruction(verb);
   return forUs === null ? instruction : `${instruction}, for ${setting(forUs / 1000)}`;
 }
 
@@ -20,7 +20,7 @@ function toPluralVerb(plainText: string): string {
 export function mishapWords(entry: TimelineEntry): string {
   const { verb } = entry;
   if (verb.do === 'command') return verb.words.join(' ');
-  const plainText = descriptionOf(verb).means[0].plainly;
+  const plainText = descriptionOf(verb).meanings[0].plainText;
   if (plainText === undefined || !('target' in verb)) return entryWords(entry);
   const forUs = forUsOf(verb);
   const verbPhrase = verb.target.length === 1 ? plainText : toPluralVerb(plainText);

@@ -20,12 +20,12 @@ const noSuchService = (name: string) => failed(`no such service: ${name}`);
  */
 function selectContainers(
   names: readonly string[],
-  { site }: DockerHost,
+  { runtime }: DockerHost,
 ): { containers: readonly RunningContainer[]; missing?: string } {
-  const missing = names.find((name) => !site.containers.some(({ service }) => service.name === name));
+  const missing = names.find((name) => !runtime.containers.some(({ service }) => service.name === name));
   if (missing !== undefined) return { containers: [], missing };
   return {
-    containers: site.containers.filter(({ service }) => names.length === 0 || names.includes(service.name)),
+    containers: runtime.containers.filter(({ service }) => names.length === 0 || names.includes(service.name)),
   };
 }
 
@@ -56,18 +56,18 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const [name = '', ...command] = options.rest;
   const tty = isStdoutTty && !has(options, 'T', 'no-TTY', 'no-tty');
   const { containers, missing } = selectContainers([name], host);
-  if (missing !== undefined || !containers.some((container) => host.site.isRunning(container))) {
+  if (missing !== undefined || !containers.some((container) => host.runtime.isRunning(container))) {
     return failed(`service "${name}" is not running`);
   }
   const index = Number(optionOf(options, 'index') ?? 0);
   const container =
     index === 0
-      ? containers.find((each) => host.site.isRunning(each))
+      ? containers.find((each) => host.runtime.isRunning(each))
       : containers.find((each) => each.index === index);
   if (container === undefined || container.isRemoved)
     return failed(`service "${name}" is not running container #${index}`);
   if (tty && !isStdinTty) return failed('the input device is not a TTY');
-  return host.containerShells.runIn(container, command, {
+  return host.containerShells.exec(container, command, {
     stdin,
     tty,
     isStdoutTty: tty,
@@ -92,7 +92,7 @@ const up: Subcommand = async ({ args }, host) => {
     (container) => requested.has(container.service.name) || host.isActive(container.service),
   );
   const needed = new Set(wanted.flatMap(({ service }) => service.dependsOn));
-  const all = host.site.containers.filter(
+  const all = host.runtime.containers.filter(
     (container) => wanted.includes(container) || needed.has(container.service.name),
   );
   const kept = all.filter(({ service, index }) => index <= Number(scales.get(service.name) ?? service.count));
@@ -100,7 +100,7 @@ const up: Subcommand = async ({ args }, host) => {
   if (surplus.length > 0) host.remove(surplus.filter(({ isRemoved }) => !isRemoved));
   const shouldRecreate = has(options, 'force-recreate', 'V', 'renew-anon-volumes');
   if (shouldRecreate) host.remove(kept.filter(({ isRemoved }) => !isRemoved));
-  const started = kept.filter((container) => !host.site.isRunning(container));
+  const started = kept.filter((container) => !host.runtime.isRunning(container));
   const timeoutS = optionOf(options, 'wait-timeout');
   const error =
     (await startInOrder(started, host)) ??
@@ -117,7 +117,7 @@ const up: Subcommand = async ({ args }, host) => {
 
 const down: Subcommand = ({ args }, host) => {
   const options = readOptions(args, 't timeout rmi', true);
-  const containers = host.site.containers.filter(({ isRemoved }) => !isRemoved);
+  const containers = host.runtime.containers.filter(({ isRemoved }) => !isRemoved);
   host.remove(containers);
   if (has(options, 'v', 'volumes')) for (const name of volumesOf(host)) removeVolume(host, name);
   return {
@@ -128,7 +128,7 @@ const down: Subcommand = ({ args }, host) => {
 };
 
 const ps: Subcommand = async ({ args }, host) => {
-  await host.health.look();
+  await host.health.evaluate();
   const options = readOptions(args, 'filter format status', true);
   const { containers, missing } = selectContainers(options.rest, host);
   if (missing !== undefined) return noSuchService(missing);
@@ -168,7 +168,7 @@ const run: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty, cwd }, host) =>
   if (tty && !isStdinTty) return failed('the input device is not a TTY');
   const entrypoint = optionOf(options, 'entrypoint')?.split(' ') ?? container.service.entrypoint?.words ?? [];
   const runCommand = command.length > 0 ? command : (container.service.command?.words ?? []);
-  return host.containerShells.runBeside(container, [...entrypoint, ...runCommand], {
+  return host.containerShells.runService(container, [...entrypoint, ...runCommand], {
     stdin,
     tty,
     isStdoutTty: tty,
@@ -198,7 +198,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   down,
   ps,
   run,
-  stop: serviceCommand('Stopped', (containers, { site }, graceMs) => site.stop(containers, graceMs)),
+  stop: serviceCommand('Stopped', (containers, { runtime }, graceMs) => runtime.stop(containers, graceMs)),
   start: ({ args }, host) => {
     const { containers, missing } = selectContainers(args, host);
     if (missing !== undefined) return noSuchService(missing);
@@ -206,24 +206,24 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       containers.every((container) => container.service.name !== name || container.isRemoved),
     );
     if (removed !== undefined) return failed(`service "${removed}" has no container to start`);
-    return each(args, host, 'Started', (existing) => host.site.start(existing));
+    return each(args, host, 'Started', (existing) => host.runtime.start(existing));
   },
-  restart: serviceCommand('Started', (containers, { site }, graceMs) => {
-    site.stop(containers, graceMs);
-    site.start(containers);
+  restart: serviceCommand('Started', (containers, { runtime }, graceMs) => {
+    runtime.stop(containers, graceMs);
+    runtime.start(containers);
   }),
-  kill: serviceCommand('Killed', (containers, { site }) => site.kill(containers)),
-  pause: serviceCommand('Paused', (containers, { site }) => {
-    for (const container of containers) site.pause(container);
+  kill: serviceCommand('Killed', (containers, { runtime }) => runtime.kill(containers)),
+  pause: serviceCommand('Paused', (containers, { runtime }) => {
+    for (const container of containers) runtime.pause(container);
   }),
-  unpause: serviceCommand('Unpaused', (containers, { site }) => {
-    for (const container of containers) site.unpause(container);
+  unpause: serviceCommand('Unpaused', (containers, { runtime }) => {
+    for (const container of containers) runtime.unpause(container);
   }),
   rm: ({ args }, host) => {
     const options = readOptions(args, '', true);
     const isForced = has(options, 's', 'stop');
     return each(options.rest, host, 'Removed', (containers) =>
-      host.remove(containers.filter((container) => isForced || !host.site.isRunning(container))),
+      host.remove(containers.filter((container) => isForced || !host.runtime.isRunning(container))),
     );
   },
   logs: ({ args }, host) => {
@@ -266,9 +266,9 @@ export async function compose(call: Call, host: DockerHost): Promise<Answer> {
   const [name = '', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined) return failed(`unknown docker command: "compose ${name}"`);
-  if (host.site.project === null) return failed('no configuration file provided: not found');
-  for (const [option, value] of options.all) if (option === 'profile') host.activate(value);
-  host.site.passCommand();
+  if (host.runtime.project === null) return failed('no configuration file provided: not found');
+  for (const [option, value] of options.all) if (option === 'profile') host.activateProfile(value);
+  host.runtime.advanceOneCommand();
   const file = await findMissingFile(options.all, call);
   if (file !== null) return failed(`open ${file}: no such file or directory`);
   return subcommand({ ...call, args }, host);

@@ -24,9 +24,9 @@ function formatDuration(ms: number): string {
  */
 export function stateOf(
   container: RunningContainer,
-  { site }: DockerHost,
+  { runtime }: DockerHost,
 ): 'paused' | 'running' | 'restarting' | 'exited' {
-  if (site.isRunning(container)) return container.isPaused ? 'paused' : 'running';
+  if (runtime.isRunning(container)) return container.isPaused ? 'paused' : 'running';
   return container.restarts.atMs === null ? 'exited' : 'restarting';
 }
 
@@ -35,11 +35,11 @@ export function stateOf(
  * checks.
  */
 export function statusOf(container: RunningContainer, host: DockerHost): string {
-  const { site, health } = host;
-  const sinceEnd = formatDuration(site.nowMs - container.endedMs);
+  const { runtime, health } = host;
+  const sinceEnd = formatDuration(runtime.nowMs - container.endedMs);
   if (stateOf(container, host) === 'restarting') return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
-  if (!site.isRunning(container)) return `Exited (${container.exitCode}) ${sinceEnd} ago`;
-  const uptime = formatDuration(site.nowMs - container.startedMs);
+  if (!runtime.isRunning(container)) return `Exited (${container.exitCode}) ${sinceEnd} ago`;
+  const uptime = formatDuration(runtime.nowMs - container.startedMs);
   if (container.isPaused) return `Up ${uptime} (Paused)`;
   const status = health.statusOf(container);
   return status === null
@@ -55,12 +55,12 @@ function portsOf({ service }: RunningContainer): string {
 }
 
 /** Returns a container's current IP address. Empty if the container is not running. */
-export function addressOf(container: RunningContainer, { site }: DockerHost): string {
+export function addressOf(container: RunningContainer, { runtime }: DockerHost): string {
   const [node] = container.nodes;
-  if (!site.isRunning(container)) return '';
+  if (!runtime.isRunning(container)) return '';
   if (node === undefined) return [...container.place.addresses.values()][0]?.address ?? '';
-  const { world } = site.play.cluster;
-  return world.state.machines[processOf(site.play.cluster, node).machine]!.address;
+  const { world } = runtime.simulation.cluster;
+  return world.state.machines[processOf(runtime.simulation.cluster, node).machine]!.address;
 }
 
 /** Returns the `State.Health` fields. Empty if the container has no health check. */
@@ -81,7 +81,7 @@ export function policyOf({ service: { restart } }: RunningContainer) {
 
 export function fieldsOf(container: RunningContainer, host: DockerHost): Record<string, string> {
   const status = stateOf(container, host);
-  const isRunning = host.site.isRunning(container);
+  const isRunning = host.runtime.isRunning(container);
   const { name, retriesMax } = container.service.restart;
   return {
     ID: container.id,

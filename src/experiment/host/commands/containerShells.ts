@@ -26,7 +26,7 @@ interface ImageRunOptions extends RunOptions {
 
 /** The parts of the Docker host that container shells need. */
 interface HostContext {
-  readonly site: DockerRuntime;
+  readonly runtime: DockerRuntime;
   readonly files: ContainerFiles;
   /** The host's files as a shell file system. */
   readonly fs: IFileSystem;
@@ -63,7 +63,7 @@ export class ContainerShells {
   shellIn(container: RunningContainer, commands: Readonly<Record<string, Command>>): Shell {
     const files = createContainerFiles(container.service.mounts.filter(({ content }) => content !== null));
     writeFile(files, '/etc/hostname', `${container.place.hostname}\n`);
-    const mounts = mountsOf(container, (volume) => this.#context.site.volumeName(volume));
+    const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
     return this.#createShell(files, mounts, commands, container.service.workingFolder, {
       ...Object.fromEntries([...(container.image?.environment ?? []), ...container.service.environment]),
       HOSTNAME: container.place.hostname,
@@ -87,12 +87,12 @@ export class ContainerShells {
   }
 
   /** Runs a command in a running container, like `docker exec`. */
-  async runIn(container: RunningContainer, command: readonly string[], options: RunOptions): Promise<Answer> {
+  async exec(container: RunningContainer, command: readonly string[], options: RunOptions): Promise<Answer> {
     if (container.restarts.atMs !== null)
       return failed(
         `Error response from daemon: Container ${container.id} is restarting, wait until the container is running`,
       );
-    if (!this.#context.site.isRunning(container))
+    if (!this.#context.runtime.isRunning(container))
       return failed(`Error response from daemon: container ${container.id} is not running`);
     if (container.isPaused)
       return failed(
@@ -116,8 +116,8 @@ export class ContainerShells {
     const [name = '', ...args] = command;
     const isShell = /^(?:\/bin\/)?(?:ba|a|da)?sh$/.test(name);
     const callEnv = { ...env, ...(tty ? { SIM_TTY: '1' } : { SIM_PIPED: '1' }) };
-    if (isShell && args.length === 0) return stdin === '' ? printed() : shell.call(stdin, '', callEnv);
-    const { stdout, ...rest } = await shell.call(
+    if (isShell && args.length === 0) return stdin === '' ? printed() : shell.runIsolated(stdin, '', callEnv);
+    const { stdout, ...rest } = await shell.runIsolated(
       command.map(quoted).join(' '),
       stdin,
       stdin === '' ? callEnv : { ...callEnv, SIM_FED: '1' },
@@ -150,19 +150,19 @@ export class ContainerShells {
   }
 
   /** Runs a command in a one-off container of a service, like `docker compose run`. */
-  async runBeside(
+  async runService(
     container: RunningContainer,
     command: readonly string[],
     options: RunOptions & { readonly cwd: string },
   ): Promise<Answer> {
-    const mounts = mountsOf(container, (volume) => this.#context.site.volumeName(volume));
+    const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
     const [network = ''] = container.place.addresses.keys();
     const env = { ...Object.fromEntries(container.service.environment), ...options.env };
     return this.#runOneOff(
       mounts,
       command,
       { ...options, env },
-      this.#context.site.project?.networkNames.get(network) ?? 'host',
+      this.#context.runtime.project?.networkNames.get(network) ?? 'host',
     );
   }
 

@@ -23,9 +23,9 @@ export const noSuchContainer = (name: string) =>
   failed(`Error response from daemon: No such container: ${name}`);
 
 /** Finds a container by its name or by a prefix of its id. */
-export function findBox({ site }: DockerHost, name: string): RunningContainer | undefined {
+export function findBox({ runtime }: DockerHost, name: string): RunningContainer | undefined {
   const isId = /^[0-9a-f]{4,}$/.test(name);
-  return site.containers.find(
+  return runtime.containers.find(
     (container) =>
       !container.isRemoved && (container.name === name || (isId && container.id.startsWith(name))),
   );
@@ -36,7 +36,7 @@ function listContainers(call: Call, host: DockerHost): readonly RunningContainer
   const filters = options.all
     .filter(([name]) => name === 'f' || name === 'filter')
     .map(([, value]) => value.split('='));
-  return host.site.containers
+  return host.runtime.containers
     .filter(
       (container) =>
         !container.isRemoved && (has(options, 'a', 'all') || stateOf(container, host) !== 'exited'),
@@ -52,7 +52,7 @@ function listContainers(call: Call, host: DockerHost): readonly RunningContainer
 }
 
 export const ps: Verb = async (call, host) => {
-  await host.health.look();
+  await host.health.evaluate();
   const options = readOptions(call.args, 'f filter n last format');
   const containers = listContainers(call, host);
   if (has(options, 'q', 'quiet')) return printed(containers.map(({ id }) => `${id}\n`).join(''));
@@ -70,7 +70,7 @@ const noHealthError = (format: string) =>
   );
 
 export const inspect: Verb = async ({ args }, host) => {
-  await host.health.look();
+  await host.health.evaluate();
   const options = readOptions(args, 'f format type', true);
   const format = optionOf(options, 'f', 'format');
   return together(
@@ -124,10 +124,10 @@ export function logsOf(
   host: DockerHost,
   withNames: boolean,
 ): Answer {
-  if (has(options, 'f', 'follow')) host.watch();
+  if (has(options, 'f', 'follow')) host.waitUntilSettled();
   const tail = Number(optionOf(options, 'n', 'tail') ?? Number.POSITIVE_INFINITY);
   const lines = containers.flatMap((container) => {
-    const allLines = container.nodes.flatMap((node) => logOf(host.site.play, node));
+    const allLines = container.nodes.flatMap((node) => logOf(host.runtime.simulation, node));
     const tailLines = Number.isNaN(tail) ? allLines : allLines.slice(Math.max(0, allLines.length - tail));
     return tailLines.map((line) =>
       withNames ? `${container.service.name}-${container.index}  | ${line}\n` : `${line}\n`,

@@ -44,7 +44,7 @@ const exec: Verb = async ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   if (tty && !isStdinTty) return failed('the input device is not a TTY');
   const container = findBox(host, name);
   if (container === undefined) return noSuchContainer(name);
-  return host.containerShells.runIn(container, command, {
+  return host.containerShells.exec(container, command, {
     stdin: has(options, 'i', 'interactive') ? stdin : '',
     tty,
     isStdoutTty: isStdoutTty && tty,
@@ -64,12 +64,12 @@ const network: Verb = ({ args: [sub = 'ls', ...args] }, host) => {
   const { rest } = readOptions(args, 'ip alias driver d subnet gateway f format', true);
   if (sub !== 'connect' && sub !== 'disconnect') return printed(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
   const [name = '', containerName = ''] = rest;
-  const networkNames = host.site.networkNames();
+  const networkNames = host.runtime.networkNames();
   if (!networkNames.includes(name)) return failed(`Error response from daemon: network ${name} not found`);
   const container = findBox(host, containerName);
   if (container === undefined) return noSuchContainer(containerName);
   if (container.nodes.length > 0) {
-    host.site.do(
+    host.runtime.do(
       sub === 'connect'
         ? { do: 'rejoin', target: container.nodes }
         : { do: 'isolate', target: container.nodes, forUs: null },
@@ -121,7 +121,7 @@ const run: Verb = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) =>
     name !== 'host' &&
     name !== 'bridge' &&
     !name.startsWith('container:') &&
-    !host.site.networkNames().includes(name)
+    !host.runtime.networkNames().includes(name)
   ) {
     return failed(`docker: Error response from daemon: network ${name} not found.`, 125);
   }
@@ -142,7 +142,7 @@ const stop: Verb = ({ args }, host) => {
   const options = readOptions(args, 't time timeout s signal', true);
   const graceS = optionOf(options, 't', 'time', 'timeout');
   return each(options.rest, host, (containers) =>
-    host.site.stop(containers, graceS === undefined ? null : 1000 * Number(graceS)),
+    host.runtime.stop(containers, graceS === undefined ? null : 1000 * Number(graceS)),
   );
 };
 
@@ -150,10 +150,10 @@ const kill: Verb = ({ args }, host) => {
   const options = readOptions(args, 's signal', true);
   const signal = (optionOf(options, 's', 'signal') ?? 'KILL').replace(/^SIG/, '');
   return each(options.rest, host, (containers) => {
-    if (/^(?:TERM|INT|15|2)$/.test(signal)) host.site.stop(containers, 60_000);
-    else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) host.site.pause(container);
-    else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) host.site.unpause(container);
-    else host.site.kill(containers);
+    if (/^(?:TERM|INT|15|2)$/.test(signal)) host.runtime.stop(containers, 60_000);
+    else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) host.runtime.pause(container);
+    else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) host.runtime.unpause(container);
+    else host.runtime.kill(containers);
   });
 };
 
@@ -171,27 +171,27 @@ const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
   stop,
   kill,
   start: ({ args }, host) =>
-    each(readOptions(args, '', true).rest, host, (containers) => host.site.start(containers)),
+    each(readOptions(args, '', true).rest, host, (containers) => host.runtime.start(containers)),
   restart: ({ args }, host) => {
     const options = readOptions(args, 't time timeout s signal', true);
     return each(options.rest, host, (containers) => {
-      host.site.stop(containers, null);
-      host.site.start(containers);
+      host.runtime.stop(containers, null);
+      host.runtime.start(containers);
     });
   },
   pause: ({ args }, host) =>
     each(args, host, (containers) => {
-      for (const container of containers) host.site.pause(container);
+      for (const container of containers) host.runtime.pause(container);
     }),
   unpause: ({ args }, host) =>
     each(args, host, (containers) => {
-      for (const container of containers) host.site.unpause(container);
+      for (const container of containers) host.runtime.unpause(container);
     }),
   rm: ({ args }, host) => {
     const options = readOptions(args, '', true);
     const running = options.rest.find((name) => {
       const container = findBox(host, name);
-      return container !== undefined && host.site.isRunning(container);
+      return container !== undefined && host.runtime.isRunning(container);
     });
     if (running !== undefined && !has(options, 'f', 'force')) {
       return failed(
@@ -223,6 +223,6 @@ export async function docker(call: Call, host: DockerHost): Promise<Answer> {
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined)
     return failed(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
-  host.site.passCommand();
+  host.runtime.advanceOneCommand();
   return subcommand({ ...call, args }, host);
 }

@@ -47,8 +47,8 @@ const cliAtNode =
       : host.cli(node, 'redis-cli', { ...call, args: ['-p', String(portOf(host, node))] }, true);
   };
 
-function portOf({ site }: DockerHost, name: string): number {
-  const { redis, sentinels } = site.deployment;
+function portOf({ runtime }: DockerHost, name: string): number {
+  const { redis, sentinels } = runtime.deployment;
   return [...redis, ...sentinels].find((node) => node.name === name)!.config.port;
 }
 
@@ -57,38 +57,38 @@ function portOf({ site }: DockerHost, name: string): number {
  * stopped node for `start`, else the master or the first node of that kind.
  */
 function nodeOfUnit(host: DockerHost, unit: string, isStart: boolean): string | null {
-  const { site } = host;
+  const { runtime } = host;
   const current = host.master();
-  const { redis, sentinels } = site.deployment;
+  const { redis, sentinels } = runtime.deployment;
   const port = /\d{4,5}/.exec(unit)?.[0];
   const candidates = /sentinel/.test(unit) ? sentinels : redis;
   const named = candidates.find(({ name, config }) => unit.includes(name) || String(config.port) === port);
   if (named !== undefined) return named.name;
-  const down = candidates.find(({ name }) => !site.isUp(name));
+  const down = candidates.find(({ name }) => !runtime.isUp(name));
   if (isStart && down !== undefined) return down.name;
   return candidates === redis && current !== null ? current : (candidates[0]?.name ?? null);
 }
 
 function systemctl(host: DockerHost, action: string, unit: string): Answer {
-  const { site } = host;
+  const { runtime } = host;
   if (!/redis|valkey|sentinel/.test(unit)) {
     if (!/^(?:daemon-reload|enable|disable)$/.test(action))
       host.unsimulated.push(`systemctl ${action} ${unit}`);
     return printed();
   }
-  if (site.containers.length > 0)
+  if (runtime.containers.length > 0)
     return failed(`Failed to ${action} ${unit}.service: Unit ${unit}.service not found.`, 5);
   const node = nodeOfUnit(host, unit, action === 'start');
   if (node === null) return failed(`Unit ${unit}.service could not be found.`, 4);
   const stop = () => {
-    site.do({ do: 'stop', target: [node] });
-    site.passUntil(() => !site.isUp(node), 90_000);
+    runtime.do({ do: 'stop', target: [node] });
+    runtime.advanceUntil(() => !runtime.isUp(node), 90_000);
   };
   if (action === 'stop' || action === 'restart') stop();
-  if (action === 'start' || action === 'restart') site.startNodes([node]);
-  site.passCommand();
+  if (action === 'start' || action === 'restart') runtime.startNodes([node]);
+  runtime.advanceOneCommand();
   if (action !== 'status' && action !== 'is-active') return printed();
-  const isUp = site.isUp(node);
+  const isUp = runtime.isUp(node);
   const text =
     action === 'is-active'
       ? isUp
@@ -116,7 +116,7 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
       : docker(call, host);
   };
   const runningSentinel = () =>
-    host.site.deployment.sentinels.find(({ name }) => host.site.isUp(name))?.name ?? null;
+    host.runtime.deployment.sentinels.find(({ name }) => host.runtime.isUp(name))?.name ?? null;
   const placeholders = UNSIMULATED_PROGRAMS.map((name): [string, Command] => [
     name,
     ({ args }: Call) => {
@@ -135,21 +135,21 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
         host.record('make', call.args, null, result, call.isCondition);
       return result;
     },
-    docker: host.noted('docker', dockerCommand),
-    podman: host.noted('docker', dockerCommand),
-    'docker-compose': host.noted('docker compose', composeCommand),
-    'podman-compose': host.noted('docker compose', composeCommand),
+    docker: host.withRecording('docker', dockerCommand),
+    podman: host.withRecording('docker', dockerCommand),
+    'docker-compose': host.withRecording('docker compose', composeCommand),
+    'podman-compose': host.withRecording('docker compose', composeCommand),
     'redis-cli': cli('redis-cli'),
     'valkey-cli': cli('valkey-cli'),
     'at-the-master': cliAtNode(host, () => host.master()),
     'at-a-sentinel': cliAtNode(host, runningSentinel),
-    kubectl: host.noted('kubectl', (call) => kubectl(call, host)),
-    systemctl: host.noted('systemctl', ({ args }) => {
+    kubectl: host.withRecording('kubectl', (call) => kubectl(call, host)),
+    systemctl: host.withRecording('systemctl', ({ args }) => {
       const { rest } = readOptions(args, 'n', true);
       return systemctl(host, rest[0] ?? '', rest[1] ?? '');
     }),
-    service: host.noted('service', ({ args: [unit = '', action = ''] }) => systemctl(host, action, unit)),
-    ping: host.noted(
+    service: host.withRecording('service', ({ args: [unit = '', action = ''] }) => systemctl(host, action, unit)),
+    ping: host.withRecording(
       'ping',
       ping(host, () => undefined),
     ),
@@ -161,13 +161,13 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
     timeout: wrapperCommand('k s kill-after signal', 1),
     watch: async ({ args, run }) => {
       const { rest } = readOptions(args, 'n interval');
-      host.watch();
+      host.waitUntilSettled();
       return run(rest.join(' '));
     },
     [WATCHING]: () => {
-      host.rounds++;
-      const isSettled = host.rounds > 5 && host.isCalm();
-      return isSettled || host.rounds > MAX_LOOP_ITERATIONS ? failed('', 1) : printed();
+      host.loopIterations++;
+      const isSettled = host.loopIterations > 5 && host.isSettled();
+      return isSettled || host.loopIterations > MAX_LOOP_ITERATIONS ? failed('', 1) : printed();
     },
     kill: () => printed(),
     jobs: () => printed(),

@@ -15,17 +15,17 @@ export function insideCommands(
   container: RunningContainer | null,
   network: string,
 ): Readonly<Record<string, Command>> {
-  const { site } = host;
+  const { runtime } = host;
   const isTty = (env: Readonly<Record<string, string>>) => env.SIM_TTY === '1' && env.SIM_PIPED !== '1';
   const sourceNode = (): string | undefined => {
     if (container !== null && container.nodes.length > 0) return container.nodes[0];
     if (network === 'host') return undefined;
-    const names = site.project?.networkNames;
+    const names = runtime.project?.networkNames;
     const networks =
       container === null
         ? [...(names ?? [])].filter(([, name]) => name === network).map(([key]) => key)
         : [...container.place.addresses.keys()];
-    const neighbour = site.containers.find(
+    const neighbour = runtime.containers.find(
       (each) => each.nodes.length > 0 && networks.some((key) => each.place.addresses.has(key)),
     );
     return neighbour?.nodes[0];
@@ -49,39 +49,39 @@ export function insideCommands(
     };
   const server: Command = ({ args }) => {
     const port = /--port\s+(\d+)/.exec(args.join(' '))?.[1];
-    const nodes = (container?.nodes ?? []).filter((node) => !site.isUp(node));
+    const nodes = (container?.nodes ?? []).filter((node) => !runtime.isUp(node));
     const target = nodes.find((node) => port !== undefined && node.endsWith(`-${port}`)) ?? nodes[0];
     if (target === undefined)
       return failed('Could not create server TCP listening socket *:6379: bind: Address already in use');
-    site.startNodes([target]);
-    site.passCommand();
+    runtime.startNodes([target]);
+    runtime.advanceOneCommand();
     return printed();
   };
   /** Simulates commands such as `kill -9 1`, `pkill redis-server` and `killall redis-sentinel`. */
   const kill: Command = ({ args }) => {
     const text = args.join(' ');
-    const nodes = container?.nodes.filter((node) => site.isUp(node)) ?? [];
+    const nodes = container?.nodes.filter((node) => runtime.isUp(node)) ?? [];
     const isSigkill = /-(?:9|KILL|SIGKILL|s KILL)\b/.test(text);
     const isSigstop = /-(?:19|STOP|SIGSTOP)\b/.test(text);
     // PID 1 of a container ignores a SIGKILL sent from inside the container.
     if (isSigkill && /\b1$/.test(text) && nodes.length === 1) return printed();
     if (nodes.length > 0)
-      site.do(
+      runtime.do(
         isSigstop
           ? { do: 'pause', target: nodes, forUs: null }
           : { do: isSigkill ? 'kill' : 'stop', target: nodes },
       );
-    site.passCommand();
+    runtime.advanceOneCommand();
     return printed();
   };
   const names: ReadonlySet<string> = new Set(getCommandNames());
   const commands: Record<string, Command> = {
     ...Object.fromEntries(CLIS.map((name) => [name, cli(name)])),
-    'redis-server': host.noted('redis-server', server),
-    'valkey-server': host.noted('valkey-server', server),
-    kill: host.noted('kill', kill),
-    pkill: host.noted('pkill', kill),
-    killall: host.noted('killall', kill),
+    'redis-server': host.withRecording('redis-server', server),
+    'valkey-server': host.withRecording('valkey-server', server),
+    kill: host.withRecording('kill', kill),
+    pkill: host.withRecording('pkill', kill),
+    killall: host.withRecording('killall', kill),
     ps: () =>
       printed(
         (container?.nodes ?? [])
@@ -91,7 +91,7 @@ export function insideCommands(
           )
           .join(''),
       ),
-    ping: host.noted('ping', ping(host, sourceNode)),
+    ping: host.withRecording('ping', ping(host, sourceNode)),
     hostname: () => printed(`${container?.place.hostname ?? '0123456789ab'}\n`),
     sleep: sleep(host),
     date: date(host),

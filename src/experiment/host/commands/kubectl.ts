@@ -31,9 +31,9 @@ const FAILOVER_TIMEOUT_MS = 20_000;
 
 const podNotFound = (name: string) => failed(`Error from server (NotFound): pods "${name}" not found`);
 
-function findPod({ site }: DockerHost, name: string): RunningContainer | undefined {
+function findPod({ runtime }: DockerHost, name: string): RunningContainer | undefined {
   const podName = name.replace(/^(?:pods?|po)\//, '');
-  return site.containers.find((container) => container.name === podName);
+  return runtime.containers.find((container) => container.name === podName);
 }
 
 const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
@@ -49,7 +49,7 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   if (pod === undefined) return podNotFound(name);
   if (command.length === 0) return failed('error: you must specify at least one command for the container');
   const tty = has(options, 't', 'tty') && isStdinTty;
-  return host.containerShells.runIn(pod, command, {
+  return host.containerShells.exec(pod, command, {
     stdin: has(options, 'i', 'stdin') ? stdin : '',
     tty,
     isStdoutTty: isStdoutTty && tty,
@@ -61,25 +61,25 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
  * Simulates the chart's preStop hook: a master pauses writes and triggers a failover before its pod stops.
  */
 function runPreStopHook({ nodes }: RunningContainer, host: DockerHost): void {
-  const { site } = host;
-  const sentinel = site.deployment.sentinels.find(({ name }) => site.isUp(name));
-  for (const [name, master] of mastersOf(site)) {
+  const { runtime } = host;
+  const sentinel = runtime.deployment.sentinels.find(({ name }) => runtime.isUp(name));
+  for (const [name, master] of mastersOf(runtime)) {
     if (sentinel === undefined || !nodes.includes(master)) continue;
-    site.do({ do: 'command', target: [master], words: ['CLIENT', 'PAUSE', WRITE_PAUSE_MS, 'WRITE'] });
-    site.do({ do: 'command', target: [sentinel.name], words: ['SENTINEL', 'FAILOVER', name] });
-    site.passUntil(() => mastersOf(site).get(name) !== master, FAILOVER_TIMEOUT_MS);
+    runtime.do({ do: 'command', target: [master], words: ['CLIENT', 'PAUSE', WRITE_PAUSE_MS, 'WRITE'] });
+    runtime.do({ do: 'command', target: [sentinel.name], words: ['SENTINEL', 'FAILOVER', name] });
+    runtime.advanceUntil(() => mastersOf(runtime).get(name) !== master, FAILOVER_TIMEOUT_MS);
   }
 }
 
 /** Deletes and recreates pods. With `isForced`, kills them without the preStop hook or a grace period. */
 function replacePods(pods: readonly RunningContainer[], host: DockerHost, isForced = false): void {
-  if (isForced) host.site.kill(pods);
+  if (isForced) host.runtime.kill(pods);
   else {
     for (const pod of pods) runPreStopHook(pod, host);
-    host.site.stop(pods, 30_000);
+    host.runtime.stop(pods, 30_000);
   }
-  host.site.pass(seconds(RESCHEDULE_DELAY_S));
-  host.site.start(pods);
+  host.runtime.advance(seconds(RESCHEDULE_DELAY_S));
+  host.runtime.start(pods);
 }
 
 const deleteCommand: Subcommand = ({ args: [kind = '', ...args] }, host) => {
@@ -103,19 +103,19 @@ const deleteCommand: Subcommand = ({ args: [kind = '', ...args] }, host) => {
 };
 
 /** Simulates `kubectl get secret`. The chart stores the password in a secret, base64-encoded. */
-function printSecret(options: Options, { site }: DockerHost): Answer {
+function printSecret(options: Options, { runtime }: DockerHost): Answer {
   const format = optionOf(options, 'o', 'output') ?? '';
-  const password = btoa(site.deployment.redis[0]!.config.requirepass);
+  const password = btoa(runtime.deployment.redis[0]!.config.requirepass);
   return printed(/jsonpath|template/.test(format) ? password : `data:\n  redis-password: ${password}\n`);
 }
 
 const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {
   const options = readOptions(args, VALUE_OPTIONS, true);
   if (/^secrets?\b/.test(kind)) return printSecret(options, host);
-  if (has(options, 'w', 'watch')) host.watch();
+  if (has(options, 'w', 'watch')) host.waitUntilSettled();
   if (!/^(?:po|pods?|all)/.test(kind)) return printed();
-  const rows = host.site.containers.map((pod) => {
-    const isUp = host.site.isRunning(pod);
+  const rows = host.runtime.containers.map((pod) => {
+    const isUp = host.runtime.isRunning(pod);
     return [
       pod.name,
       `${isUp ? pod.nodes.length : 0}/${pod.nodes.length}`,
@@ -128,7 +128,7 @@ const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {
 };
 
 const rollout: Subcommand = ({ args: [action = ''] }, host) => {
-  if (action === 'restart') for (const pod of host.site.containers.toReversed()) replacePods([pod], host);
+  if (action === 'restart') for (const pod of host.runtime.containers.toReversed()) replacePods([pod], host);
   else host.unsimulated.push(`kubectl rollout ${action}`);
   return printed();
 };
@@ -153,19 +153,19 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     if (pod === undefined) return podNotFound(name);
     const nodes = pod.nodes.filter((node) => node.endsWith('-sentinel') === (containerName === 'sentinel'));
     // In kubectl, `-n` is the namespace, not a number of lines.
-    const values = new Map([...options.given].filter(([option]) => option !== 'n'));
-    return logsOf([{ ...pod, nodes }], { ...options, given: values }, host, false);
+    const values = new Map([...options.values].filter(([option]) => option !== 'n'));
+    return logsOf([{ ...pod, nodes }], { ...options, values }, host, false);
   },
 };
 
 export async function kubectl(call: Call, host: DockerHost): Promise<Answer> {
   const { rest } = readOptions(call.args, VALUE_OPTIONS);
   const [name = '', ...args] = rest;
-  if (host.site.project !== null || host.site.containers.length === 0) {
+  if (host.runtime.project !== null || host.runtime.containers.length === 0) {
     host.unsimulated.push(`kubectl ${name}`);
     return printed();
   }
-  host.site.passCommand();
+  host.runtime.advanceOneCommand();
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name]! : unsimulatedCommand(name);
   return subcommand({ ...call, args }, host);
 }

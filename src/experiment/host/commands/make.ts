@@ -2,7 +2,7 @@
 import { type Answer, type Call, optionOf, readOptions } from '../shell/call.ts';
 
 interface Rule {
-  readonly needs: readonly string[];
+  readonly prerequisites: readonly string[];
   readonly recipe: readonly string[];
 }
 
@@ -46,10 +46,10 @@ function parseMakefile(text: string, overrides: readonly (readonly [string, stri
     for (const target of expandVariables(targets, variables).trim().split(/\s+/)) {
       const existing = rules.get(target);
       const all = [
-        ...(existing?.needs ?? []),
+        ...(existing?.prerequisites ?? []),
         ...expandVariables(prerequisites, variables).trim().split(/\s+/),
       ];
-      rules.set(target, { needs: all.filter((each) => each !== '' && each !== '|'), recipe });
+      rules.set(target, { prerequisites: all.filter((each) => each !== '' && each !== '|'), recipe });
     }
   }
   return { rules, variables };
@@ -77,11 +77,11 @@ class MakeRun {
       this.#stderr += `make: *** No rule to make target '${target}'.  Stop.\n`;
       return 2;
     }
-    for (const prerequisite of rule.needs) {
+    for (const prerequisite of rule.prerequisites) {
       const status = await this.#make(prerequisite);
       if (status !== 0) return status;
     }
-    const variables = new Map([...this.#file.variables, ['@', target], ['<', rule.needs[0] ?? '']]);
+    const variables = new Map([...this.#file.variables, ['@', target], ['<', rule.prerequisites[0] ?? '']]);
     for (const line of rule.recipe) {
       const [, prefixes = '', text = ''] =
         /^\s*([@+-]*)\s*([\s\S]*)$/.exec(expandVariables(line, variables)) ?? [];
@@ -97,7 +97,7 @@ class MakeRun {
     return 0;
   }
 
-  async all(targets: readonly string[]): Promise<Answer> {
+  async build(targets: readonly string[]): Promise<Answer> {
     let exitCode = 0;
     for (const target of targets) {
       exitCode = await this.#make(target);
@@ -123,7 +123,7 @@ export async function make(call: Call): Promise<Answer | null> {
     const file = parseMakefile(await fs.readFile(path), overrides);
     const targets = options.rest.filter((arg) => !arg.includes('='));
     const [first = ''] = [...file.rules.keys()].filter((target) => !target.startsWith('.'));
-    return new MakeRun({ ...call, cwd }, file).all(targets.length > 0 ? targets : [first]);
+    return new MakeRun({ ...call, cwd }, file).build(targets.length > 0 ? targets : [first]);
   }
   return null;
 }

@@ -43,7 +43,7 @@ function probeCommands(
       step: () => world.nextUs <= untilUs && world.step(),
     };
     const patienceMs = Math.max(0, untilUs - world.nowUs) / 1000;
-    return redisCli(simulation, node, args, { stdin, tty: false, env: { ...env }, patienceMs });
+    return redisCli(simulation, node, args, { stdin, tty: false, env: { ...env }, timeoutMs: patienceMs });
   };
   const connect: Command = ({ args }) => {
     const [name = '', port = '0'] = readOptions(args, 'w', true).rest;
@@ -76,7 +76,7 @@ export function probeIn(host: DockerHost): Probe {
   const openSession = (container: RunningContainer, state: ProbeState) => {
     const session = {
       bench: state,
-      shell: host.containerShells.shellIn(container, probeCommands(container, host.site.play.cluster, state)),
+      shell: host.containerShells.shellIn(container, probeCommands(container, host.runtime.simulation.cluster, state)),
     };
     sessions.set(container, session);
     return session;
@@ -89,7 +89,7 @@ export function probeIn(host: DockerHost): Probe {
     const [name = '', , script = ''] = words;
     if (!hasProgram(container.image, name)) return { exitCode: -1, output: `${name}: not found`, tookMs: 0 };
     const text = name === '/bin/sh' ? script : words.map(quoted).join(' ');
-    const { stdout, stderr, exitCode } = await session.shell.call(text, '', { SIM_PIPED: '1' });
+    const { stdout, stderr, exitCode } = await session.shell.runIsolated(text, '', { SIM_PIPED: '1' });
     const tookMs = (state.world.nowUs - world.nowUs) / 1000;
     if (tookMs < timeoutMs) return { exitCode, output: stdout + stderr, tookMs };
     return { exitCode: -1, output: `Health check exceeded timeout (${timeoutMs / 1000}s)`, tookMs };

@@ -37,20 +37,20 @@ function toLocalArgs(args: readonly string[], port: number): readonly string[] {
 
 type Route = { readonly node: string; readonly args: readonly string[] } | { readonly refusal: string };
 
-export function wayFromHost({ site }: DockerHost, args: readonly string[]): Route {
+export function wayFromHost({ runtime }: DockerHost, args: readonly string[]): Route {
   const { host, port } = targetIn(args);
-  const { redis, sentinels } = site.deployment;
+  const { redis, sentinels } = runtime.deployment;
   const nodes = [...redis, ...sentinels];
-  const { cluster } = site.play;
+  const { cluster } = runtime.simulation;
   const addressOf = (name: string) => cluster.world.state.machines[processOf(cluster, name).machine]!.address;
   const refusal = (reason: string) => ({
     refusal: `Could not connect to Redis at ${host}:${port}: ${reason}`,
   });
-  const hasNoContainers = site.containers.length === 0;
+  const hasNoContainers = runtime.containers.length === 0;
   const isLocal =
     isLoopback(host) || (isNumeric(host) && !nodes.some(({ name }) => addressOf(name) === host));
   if (!isLocal && !isNumeric(host) && !hasNoContainers) return refusal('Name or service not known');
-  const published = site.containers.flatMap((container) =>
+  const published = runtime.containers.flatMap((container) =>
     container.nodes.filter((name) => {
       const nodePort = nodes.find((node) => node.name === name)!.config.port;
       if (container.place.sharesWith === 'host') return nodePort === port;
@@ -69,7 +69,7 @@ export function wayFromHost({ site }: DockerHost, args: readonly string[]): Rout
       : nodes
           .filter(({ name, config }) => addressOf(name) === host && config.port === port)
           .map(({ name }) => name);
-  const node = candidates.find((name) => site.isUp(name));
+  const node = candidates.find((name) => runtime.isUp(name));
   if (node === undefined) return refusal('Connection refused');
   return { node, args: toLocalArgs(args, nodes.find(({ name }) => name === node)!.config.port) };
 }

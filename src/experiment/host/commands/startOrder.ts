@@ -8,9 +8,9 @@ const POLL_INTERVAL_US = 500_000;
 /** Returns Compose's error for a container that has exited or is unhealthy. Null if there is none. */
 function findStartError(
   containers: readonly RunningContainer[],
-  { site, health }: DockerHost,
+  { runtime, health }: DockerHost,
 ): string | null {
-  const exited = containers.find((container) => !site.isRunning(container));
+  const exited = containers.find((container) => !runtime.isRunning(container));
   if (exited !== undefined) return `container ${exited.name} exited (${exited.exitCode})`;
   const unhealthy = containers.find((container) => health.statusOf(container) === 'unhealthy');
   return unhealthy === undefined ? null : `container ${unhealthy.name} is unhealthy`;
@@ -25,15 +25,15 @@ export async function untilHealthy(
   host: DockerHost,
   timeoutMs = Number.POSITIVE_INFINITY,
 ): Promise<string | null> {
-  const { site, health } = host;
-  const untilMs = site.nowMs + timeoutMs;
+  const { runtime, health } = host;
+  const untilMs = runtime.nowMs + timeoutMs;
   for (;;) {
-    await health.look();
+    await health.evaluate();
     const error = findStartError(containers, host);
     if (error !== null || !containers.some((container) => health.statusOf(container) === 'starting'))
       return error;
-    if (site.nowMs >= untilMs) return `application not healthy after ${timeoutMs / 1000}s`;
-    site.pass(POLL_INTERVAL_US);
+    if (runtime.nowMs >= untilMs) return `application not healthy after ${timeoutMs / 1000}s`;
+    runtime.advance(POLL_INTERVAL_US);
   }
 }
 
@@ -67,24 +67,24 @@ export async function startInOrder(
   containers: readonly RunningContainer[],
   host: DockerHost,
 ): Promise<string | null> {
-  const { site, health } = host;
+  const { runtime, health } = host;
   const containersOfService = (name: string) =>
-    site.containers.filter((container) => container.service.name === name && !container.isRemoved);
+    runtime.containers.filter((container) => container.service.name === name && !container.isRemoved);
   const isHealthy = (name: string) => {
     const all = containersOfService(name);
     return all.length > 0 && all.every((container) => health.statusOf(container) === 'healthy');
   };
   let pending = containers;
-  if (pending.length === 0) site.passCommand();
+  if (pending.length === 0) runtime.advanceOneCommand();
   while (pending.length > 0) {
-    await health.look();
+    await health.evaluate();
     const next = startableContainers(pending, isHealthy);
-    site.start(next);
+    runtime.start(next);
     pending = pending.filter((container) => !next.includes(container));
     const awaited = pending
       .flatMap(({ service }) => healthyBefore(service.yaml))
       .flatMap(containersOfService);
-    const running = awaited.filter((container) => site.isRunning(container));
+    const running = awaited.filter((container) => runtime.isRunning(container));
     // The remaining containers wait for each other, or for a container that will never start.
     if (next.length === 0 && running.length === 0) break;
     const unchecked = awaited.find((container) => container.check === null);
@@ -93,7 +93,7 @@ export async function startInOrder(
         ? findStartError(running, host)
         : `container ${unchecked.name} has no healthcheck configured`;
     if (error !== null) return `dependency failed to start: ${error}`;
-    if (pending.length > 0) site.pass(POLL_INTERVAL_US);
+    if (pending.length > 0) runtime.advance(POLL_INTERVAL_US);
   }
   return null;
 }

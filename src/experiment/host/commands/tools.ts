@@ -20,20 +20,20 @@ export const sleep =
   (host: DockerHost): Command =>
   ({ args }) => {
     const requestedS = args.reduce((sum, time) => sum + secondsOf(time), 0);
-    host.site.pass(seconds(Math.min(requestedS, Math.max(0, MAX_SIMULATED_S - host.site.nowMs / 1000))));
+    host.runtime.advance(seconds(Math.min(requestedS, Math.max(0, MAX_SIMULATED_S - host.runtime.nowMs / 1000))));
     return printed();
   };
 
 /** Converts a simulation time to the host's wall-clock time, in ms since the Unix epoch. */
-export function clockMs({ site: { play } }: DockerHost, atMs: number): number {
-  const { machines } = play.cluster.world.state;
-  return unixUs(play.zeroUs + atMs * 1000 + machines[0]!.clockOffsetUs) / 1000;
+export function clockMs({ runtime: { simulation } }: DockerHost, atMs: number): number {
+  const { machines } = simulation.cluster.world.state;
+  return unixUs(simulation.zeroUs + atMs * 1000 + machines[0]!.clockOffsetUs) / 1000;
 }
 
 export const date =
   (host: DockerHost): Command =>
-  ({ args, original }) => {
-    const nowMs = clockMs(host, host.site.nowMs);
+  ({ args, runBuiltin }) => {
+    const nowMs = clockMs(host, host.runtime.nowMs);
     // The shell's built-in `date` does not support `%N` (fractions of a second).
     const expandedArgs = args.map((arg) =>
       arg
@@ -41,8 +41,8 @@ export const date =
         .replace(/%N/g, `${String(Math.floor(nowMs % 1000)).padStart(3, '0')}000000`),
     );
     return args.some((arg) => /^(?:-d|--date)/.test(arg))
-      ? original(expandedArgs)
-      : original(['-d', `@${Math.floor(nowMs / 1000)}`, ...expandedArgs]);
+      ? runBuiltin(expandedArgs)
+      : runBuiltin(['-d', `@${Math.floor(nowMs / 1000)}`, ...expandedArgs]);
   };
 
 /** Simulates `ping`. Without `-c` it ends after 3 s, as if the user had pressed Ctrl-C. */
@@ -51,14 +51,14 @@ export const ping =
   ({ args }) => {
     const options = readOptions(args, 'c i W w s', true);
     const [name = ''] = options.rest;
-    const { cluster } = host.site.play;
-    const resolverNode = sourceNode() ?? host.site.deployment.redis[0]!.name;
+    const { cluster } = host.runtime.simulation;
+    const resolverNode = sourceNode() ?? host.runtime.deployment.redis[0]!.name;
     const address = cluster.world.state.names.get(name) ?? name;
     const node = nodeAt(cluster, { host: name, port: 0 }, resolverNode);
-    const isNodeUp = node !== undefined && host.site.isUp(node);
-    const container = host.site.containers.find((each) => each.service.name === name || each.name === name);
-    host.site.pass(seconds(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
-    if (!isNodeUp && (container === undefined || !host.site.isRunning(container)))
+    const isNodeUp = node !== undefined && host.runtime.isUp(node);
+    const container = host.runtime.containers.find((each) => each.service.name === name || each.name === name);
+    host.runtime.advance(seconds(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
+    if (!isNodeUp && (container === undefined || !host.runtime.isRunning(container)))
       return failed(`ping: bad address '${name}'`);
     return printed(
       `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.094 ms\n`,

@@ -72,7 +72,7 @@ export class DataFiles {
   }
 
   #disk(node: string): RedisDisk {
-    return processOf(this.#runtime.play.cluster, node).disk as RedisDisk;
+    return processOf(this.#runtime.simulation.cluster, node).disk as RedisDisk;
   }
 
   #write(path: string, text: string): void {
@@ -145,7 +145,7 @@ export class DataFiles {
   }
 
   /** Deletes a server's data files, for when its container is removed. */
-  forget(node: string): void {
+  deleteFiles(node: string): void {
     const folder = this.#folders.get(node);
     if (folder === undefined) return;
     this.#rdbTokenByNode.delete(node);

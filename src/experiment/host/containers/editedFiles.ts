@@ -78,7 +78,7 @@ export class EditedFiles {
   }
 
   beforeStart(name: string): void {
-    const { cluster } = this.#runtime.play;
+    const { cluster } = this.#runtime.simulation;
     const find = ({ redis, sentinels }: Deployment): RedisNode | SentinelNode | undefined =>
       [...redis, ...sentinels].find((node) => node.name === name);
     const before = find(this.#deployment);

@@ -84,9 +84,9 @@ export class Health {
   }
 
   #snapshot(): PendingCheck {
-    const { nowMs, play } = this.#runtime;
+    const { nowMs, simulation } = this.#runtime;
     if (this.#latestSnapshot?.atMs !== nowMs)
-      this.#latestSnapshot = { atMs: nowMs, world: play.cluster.world.fork() };
+      this.#latestSnapshot = { atMs: nowMs, world: simulation.cluster.world.fork() };
     return this.#latestSnapshot;
   }
 
@@ -106,7 +106,7 @@ export class Health {
         // Only the last `retries` checks can affect the status.
         state.pending = [...state.pending, this.#snapshot()].slice(-state.check.retries);
         state.nextMs =
-          nowMs + this.#intervalMs(state) + (this.#runtime.isFrozen(container) ? state.check.timeoutMs : 0);
+          nowMs + this.#intervalMs(state) + (this.#runtime.hasPausedNode(container) ? state.check.timeoutMs : 0);
       }
     }
   }
@@ -120,7 +120,7 @@ export class Health {
    * Evaluates the queued checks, newest first, stopping at the first success, which makes older results
    * irrelevant.
    */
-  async look(): Promise<void> {
+  async evaluate(): Promise<void> {
     for (const [container, state] of this.#states) {
       const { pending } = state;
       const results: [PendingCheck, ProbeResult][] = [];

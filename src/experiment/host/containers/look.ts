@@ -18,18 +18,18 @@ export interface Look {
   readonly nodes: ReadonlyMap<string, NodeLook>;
 }
 
-export function mastersOf({ play, deployment }: DockerRuntime): Map<string, string> {
+export function mastersOf({ simulation, deployment }: DockerRuntime): Map<string, string> {
   const names = new Set(deployment.sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name)));
   const masters = new Map<string, string>();
   for (const name of names) {
-    const node = currentMaster(play.cluster, name);
+    const node = currentMaster(simulation.cluster, name);
     if (node !== null) masters.set(name, node);
   }
   return masters;
 }
 
 function serverSnapshotOf(runtime: DockerRuntime, name: string): NodeLook {
-  const { status, state } = processOf(runtime.play.cluster, name);
+  const { status, state } = processOf(runtime.simulation.cluster, name);
   if (status === 'down' || status === 'booting')
     return { isUp: status === 'booting', role: null, link: null, keys: 0 };
   const { role, link, keys } = redisView(state as RedisState);

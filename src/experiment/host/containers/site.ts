@@ -28,27 +28,27 @@ const COMMAND_DURATION_US = 100_000;
 const SIGKILL_EXIT_CODE = 137;
 
 export class DockerRuntime {
-  readonly play: Simulation;
+  readonly simulation: Simulation;
   readonly project: ComposeProject | null;
   readonly containers: readonly RunningContainer[];
   /** Callbacks: before a node starts, after each poll, and after each advance of time. */
   onStart: (node: string) => void = () => {};
-  onLook: () => void = () => {};
-  onPassed: () => void = () => {};
+  onPoll: () => void = () => {};
+  onAdvanced: () => void = () => {};
 
   constructor(simulation: Simulation, { project, containers }: Boxes) {
-    this.play = simulation;
+    this.simulation = simulation;
     this.project = project;
     this.containers = containers;
   }
 
   get deployment(): Deployment {
-    return this.play.cluster.scenario.deployment;
+    return this.simulation.cluster.scenario.deployment;
   }
 
   /** Milliseconds since time zero. */
   get nowMs(): number {
-    return this.play.nowUs / 1000;
+    return this.simulation.nowUs / 1000;
   }
 
   /** Maps a volume's name in the Compose file to its name in Docker. */
@@ -61,7 +61,7 @@ export class DockerRuntime {
   }
 
   isUp(node: string): boolean {
-    return processOf(this.play.cluster, node).status !== 'down';
+    return processOf(this.simulation.cluster, node).status !== 'down';
   }
 
   isRunning(container: RunningContainer): boolean {
@@ -72,8 +72,8 @@ export class DockerRuntime {
   }
 
   /** Whether a process in the container is paused and so does not respond. */
-  isFrozen({ nodes }: RunningContainer): boolean {
-    return nodes.some((node) => processOf(this.play.cluster, node).status === 'stopped');
+  hasPausedNode({ nodes }: RunningContainer): boolean {
+    return nodes.some((node) => processOf(this.simulation.cluster, node).status === 'stopped');
   }
 
   containerOf(node: string): RunningContainer | undefined {
@@ -81,18 +81,18 @@ export class DockerRuntime {
   }
 
   stateOf(node: string): RedisState | null {
-    const process = processOf(this.play.cluster, node);
+    const process = processOf(this.simulation.cluster, node);
     return process.status === 'down' ? null : (process.state as RedisState);
   }
 
   /** Advances simulated time, restarting containers that exit as their restart policies require. */
-  pass(us: number): void {
-    const untilUs = this.play.nowUs + us;
-    while (this.play.nowUs < untilUs) {
-      this.play.runTo(Math.min(untilUs, this.play.nowUs + POLL_INTERVAL_US));
+  advance(us: number): void {
+    const untilUs = this.simulation.nowUs + us;
+    while (this.simulation.nowUs < untilUs) {
+      this.simulation.runTo(Math.min(untilUs, this.simulation.nowUs + POLL_INTERVAL_US));
       this.#poll();
     }
-    this.onPassed();
+    this.onAdvanced();
   }
 
   #poll(): void {
@@ -111,7 +111,7 @@ export class DockerRuntime {
         this.#launch(container);
       }
     }
-    this.onLook();
+    this.onPoll();
   }
 
   /**
@@ -146,7 +146,7 @@ export class DockerRuntime {
    * emits none.
    */
   #exitCodeOf({ nodes, startedMs }: RunningContainer): number {
-    const { recorder, zeroUs } = this.play;
+    const { recorder, zeroUs } = this.simulation;
     const last = recorder.announcements.findLast(
       ({ node, event, atUs }) =>
         event === 'exited' && nodes.includes(node) && atUs - zeroUs >= startedMs * 1000,
@@ -154,19 +154,19 @@ export class DockerRuntime {
     return last === undefined ? SIGKILL_EXIT_CODE : Number(last.message);
   }
 
-  passCommand(): void {
-    this.pass(COMMAND_DURATION_US);
+  advanceOneCommand(): void {
+    this.advance(COMMAND_DURATION_US);
   }
 
   /** Advances time until a condition holds. Returns false if the timeout expires first. */
-  passUntil(condition: () => boolean, timeoutMs: number): boolean {
-    const untilUs = this.play.nowUs + timeoutMs * 1000;
-    while (!condition() && this.play.nowUs < untilUs) this.pass(WAIT_STEP_US);
+  advanceUntil(condition: () => boolean, timeoutMs: number): boolean {
+    const untilUs = this.simulation.nowUs + timeoutMs * 1000;
+    while (!condition() && this.simulation.nowUs < untilUs) this.advance(WAIT_STEP_US);
     return condition();
   }
 
   do(action: Action): void {
-    this.play.do(action);
+    this.simulation.do(action);
   }
 
   /**
@@ -186,15 +186,15 @@ export class DockerRuntime {
     if (nodes.length > 0) this.do({ do: 'stop', target: nodes });
     const haveExited = () => nodes.every((node) => !this.isUp(node));
     const fromMs = this.nowMs;
-    if (graceMs !== null && !this.passUntil(haveExited, graceMs)) {
+    if (graceMs !== null && !this.advanceUntil(haveExited, graceMs)) {
       for (const container of running) if (this.isRunning(container)) container.exitCode = SIGKILL_EXIT_CODE;
       this.do({ do: 'kill', target: nodes });
     }
-    this.passUntil(haveExited, 60 * 1000);
+    this.advanceUntil(haveExited, 60 * 1000);
     for (const container of running)
       if (container.nodes.length > 0 && this.nowMs - fromMs >= container.service.stopGraceMs)
         container.exitCode = SIGKILL_EXIT_CODE;
-    this.passCommand();
+    this.advanceOneCommand();
   }
 
   kill(containers: readonly RunningContainer[]): void {
@@ -207,7 +207,7 @@ export class DockerRuntime {
       container.exitCode = SIGKILL_EXIT_CODE;
     }
     if (nodes.length > 0) this.do({ do: 'kill', target: nodes });
-    this.passCommand();
+    this.advanceOneCommand();
   }
 
   start(containers: readonly RunningContainer[]): void {
@@ -220,7 +220,7 @@ export class DockerRuntime {
       Object.assign(container.restarts, noRestarts());
       this.#launch(container);
     }
-    this.passCommand();
+    this.advanceOneCommand();
   }
 
   startNodes(names: readonly string[]): void {
@@ -230,8 +230,8 @@ export class DockerRuntime {
   }
 
   /** Resets a node's disk to its initial content. */
-  forget(node: string): void {
-    const { cluster } = this.play;
+  resetDisk(node: string): void {
+    const { cluster } = this.simulation;
     const { behaviour, spec } = cluster.world.plan.programs[cluster.processByName.get(node)!]!;
     processOf(cluster, node).disk = behaviour.format(spec);
   }

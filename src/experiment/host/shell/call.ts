@@ -23,7 +23,7 @@ export interface Call {
   /** Runs a script in the calling shell. */
   run(text: string, stdin?: string): Promise<Answer>;
   /** Runs the shell's built-in command of the same name. */
-  original(args: readonly string[]): Promise<Answer>;
+  runBuiltin(args: readonly string[]): Promise<Answer>;
 }
 
 export type Command = (call: Call) => Answer | Promise<Answer>;
@@ -47,7 +47,7 @@ export function together(results: readonly Answer[]): Answer {
 
 export interface Options {
   /** Option name without hyphens → its last value, or the string `true` for a flag. */
-  readonly given: ReadonlyMap<string, string>;
+  readonly values: ReadonlyMap<string, string>;
   readonly all: readonly (readonly [string, string])[];
   readonly rest: readonly string[];
 }
@@ -86,13 +86,13 @@ export function readOptions(args: readonly string[], valueOptions: string, anywh
       break;
     }
   }
-  return { given: new Map(all), all, rest };
+  return { values: new Map(all), all, rest };
 }
 
-export function has({ given }: Options, ...names: readonly string[]): boolean {
-  return names.some((name) => given.has(name) && given.get(name) !== 'false');
+export function has({ values }: Options, ...names: readonly string[]): boolean {
+  return names.some((name) => values.has(name) && values.get(name) !== 'false');
 }
 
-export function optionOf({ given }: Options, ...names: readonly string[]): string | undefined {
-  return names.map((name) => given.get(name)).find((value) => value !== undefined);
+export function optionOf({ values }: Options, ...names: readonly string[]): string | undefined {
+  return names.map((name) => values.get(name)).find((value) => value !== undefined);
 }

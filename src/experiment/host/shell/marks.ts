@@ -72,8 +72,8 @@ class Instrumenter {
   }
 
   /** Instruments any syntax node, or list of nodes, recursively. */
-  part(value: unknown, context: CallContext): unknown {
-    if (Array.isArray(value)) return value.map((item) => this.part(item, context));
+  visit(value: unknown, context: CallContext): unknown {
+    if (Array.isArray(value)) return value.map((item) => this.visit(item, context));
     if (!isNode(value)) return value;
     switch (value.type) {
       case 'Statement':
@@ -84,28 +84,28 @@ class Instrumenter {
         return this.#command(value, context);
       case 'CommandSubstitution':
       case 'ProcessSubstitution':
-        return { ...value, body: this.part(value.body, { ...DEFAULT_CONTEXT, isPiped: true }) };
+        return { ...value, body: this.visit(value.body, { ...DEFAULT_CONTEXT, isPiped: true }) };
       // A function body gets its context from the caller at run time.
       case 'FunctionDef':
-        return { ...value, body: this.part(value.body, DEFAULT_CONTEXT) };
+        return { ...value, body: this.visit(value.body, DEFAULT_CONTEXT) };
       case 'While':
       case 'Until': {
         const isInfinite = value.type === 'While' && isAlwaysTrue(value.condition);
         const condition = isInfinite
           ? this.#loopGuard
-          : this.part(value.condition, { ...context, isCondition: true });
-        return { ...value, condition, body: this.part(value.body, context) };
+          : this.visit(value.condition, { ...context, isCondition: true });
+        return { ...value, condition, body: this.visit(value.body, context) };
       }
       case 'If': {
         const clauses = (value.clauses as Node[]).map(({ condition, body }) => ({
-          condition: this.part(condition, { ...context, isCondition: true }),
-          body: this.part(body, context),
+          condition: this.visit(condition, { ...context, isCondition: true }),
+          body: this.visit(body, context),
         }));
-        return { ...value, clauses, elseBody: this.part(value.elseBody, context) };
+        return { ...value, clauses, elseBody: this.visit(value.elseBody, context) };
       }
       default:
         return Object.fromEntries(
-          Object.entries(value).map(([key, item]) => [key, this.part(item, context)]),
+          Object.entries(value).map(([key, item]) => [key, this.visit(item, context)]),
         );
     }
   }
@@ -114,7 +114,7 @@ class Instrumenter {
   #statement(statement: Node, context: CallContext): Node {
     const operators = statement.operators as string[];
     const pipelines = (statement.pipelines as Node[]).map((pipeline, index) =>
-      this.part(pipeline, operators[index] === '||' ? { ...context, isCondition: true } : context),
+      this.visit(pipeline, operators[index] === '||' ? { ...context, isCondition: true } : context),
     );
     // Background jobs run in the foreground, to completion.
     return { ...statement, pipelines, background: false };
@@ -126,7 +126,7 @@ class Instrumenter {
     return {
       ...pipeline,
       commands: commands.map((command, index) =>
-        this.part(command, {
+        this.visit(command, {
           ...context,
           isPiped: context.isPiped || index < last,
           hasStdin: context.hasStdin || index > 0,
@@ -137,7 +137,7 @@ class Instrumenter {
 
   #command(command: Node, context: CallContext): Node {
     const visited = Object.fromEntries(
-      Object.entries(command).map(([key, item]) => [key, this.part(item, DEFAULT_CONTEXT)]),
+      Object.entries(command).map(([key, item]) => [key, this.visit(item, DEFAULT_CONTEXT)]),
     );
     const name = nameOf(command);
     if (command.name === null || (name !== null && BUILT_IN.test(name))) return visited;
@@ -215,7 +215,7 @@ export function markScript(bash: Bash, sourceOf: () => Source | null): Plugin {
     name: 'marks',
     transform: ({ ast }) => {
       const source = sourceOf();
-      const instrumented = instrumenter.part(ast, DEFAULT_CONTEXT) as Script;
+      const instrumented = instrumenter.visit(ast, DEFAULT_CONTEXT) as Script;
       return { ast: source === null ? instrumented : withLineMarkers(instrumented, source, markOf) };
     },
   };

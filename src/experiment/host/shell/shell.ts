@@ -47,7 +47,7 @@ export interface Said {
 }
 
 export interface Ran extends Answer {
-  readonly said: readonly Said[];
+  readonly lineOutputs: readonly Said[];
 }
 
 const NO_STEP_FUNCTIONS: Source['stepFunctions'] = new Set();
@@ -130,19 +130,19 @@ export class Shell {
       isStdinTty: !hasStdin || isFlagSet('TYPED'),
       isCondition: isFlagSet(VARIABLES.isCondition),
       run: (text, stdin) => context.exec!(text, { cwd, env, ...(stdin === undefined ? {} : { stdin }) }),
-      original: (builtinArgs) =>
+      runBuiltin: (builtinArgs) =>
         hasBuiltin ? context.origCommand!([...builtinArgs]) : context.exec!('false', { cwd }),
     };
   }
 
   /** Sets the positional parameters `$1`, `$2`, ... for later inputs. */
-  give(args: readonly string[]): void {
+  setArguments(args: readonly string[]): void {
     if (args.length > 0)
       this.#preamble = [`set -- ${args.map(quoted).join(' ')}`, this.#preamble].filter(Boolean).join('\n');
   }
 
   /** Runs input as in an interactive session: the working directory, variables and functions persist. */
-  async type(input: string, stepFunctions: Source['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<Ran> {
+  async runInput(input: string, stepFunctions: Source['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<Ran> {
     const text = aliasesToFunctions(input);
     const preamble = this.#preamble;
     const script = preamble === '' ? text : `${preamble}\n${text}`;
@@ -168,7 +168,7 @@ export class Shell {
     this.#env = Object.fromEntries(Object.entries(env).filter(([name]) => !TRANSIENT_VARIABLES.test(name)));
     this.#preamble = [preamble, ...extractDefinitions(text)].filter(Boolean).join('\n');
     return {
-      said: lineOutputs,
+      lineOutputs,
       stdout: withoutMarkers(result.stdout),
       stderr: withoutMarkers(result.stderr),
       exitCode: result.exitCode,
@@ -188,7 +188,7 @@ export class Shell {
   }
 
   /** Runs a command in a fresh environment, as `docker exec` does. */
-  async call(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<Answer> {
+  async runIsolated(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<Answer> {
     const all = { ...this.#options.env, ...env };
     const { stdout, stderr, exitCode } = await this.#run(exportsOf(all) + text, {
       rawScript: true,

@@ -93,7 +93,7 @@ function volumeMount(node: YamlNode, context: Around): Mount {
     source: folder,
     content: null,
     readOnly: isTrue(child(node, 'read_only')),
-    ...(type === 'volume' && folder === null && isRootOwned(source, context) ? { isRoots: true } : {}),
+    ...(type === 'volume' && folder === null && isRootOwned(source, context) ? { isRootOwned: true } : {}),
     at: node.at,
   };
 }

@@ -21,7 +21,7 @@ function commandNamesIn(script: string): readonly string[] {
 
 /** Runs the remaining build steps and returns the resulting layer. */
 export async function finishBuild(container: Container): Promise<Layer> {
-  const { build, site } = container;
+  const { build, placement } = container;
   const { image } = container.files;
   const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };
   const known = new Set<string>([
@@ -50,7 +50,7 @@ export async function finishBuild(container: Container): Promise<Layer> {
           ...unknownNames.map((name) => defineCommand(name, async () => result())),
           ...DOWNLOADERS.map((name) =>
             defineCommand(name, async (words, { cwd }) => {
-              download(files, name, words, cwd, site.version ?? undefined);
+              download(files, name, words, cwd, placement.version ?? undefined);
               return result();
             }),
           ),

@@ -54,9 +54,9 @@ export function orderIn(args: readonly string[]): Order | null {
 }
 
 /** Resolves a hostname to all its addresses; a service with several containers has one for each. */
-function addressesOf(name: string, { site, hosts, hostname, address }: Container): readonly string[] {
+function addressesOf(name: string, { placement, hosts, hostname, address }: Container): readonly string[] {
   if (name === hostname || name === 'localhost') return [name === hostname ? address : '127.0.0.1'];
-  const extra = site.extraHosts.get(name);
+  const extra = placement.extraHosts.get(name);
   if (extra !== undefined) return [extra];
   return /^\d+(\.\d+){3}$/.test(name) ? [name] : (hosts.get(name) ?? []);
 }

@@ -35,10 +35,10 @@ function withoutTls(args: readonly string[]): readonly string[] {
 }
 
 /** Drops the `-t <seconds>` option if the image's redis-cli supports it (7.2 and later). */
-function withoutTimeout(args: readonly string[], { site }: Container): readonly string[] {
+function withoutTimeout(args: readonly string[], { placement }: Container): readonly string[] {
   const index = args.indexOf('-t');
   const isOption = (index !== -1 && args.slice(0, index).some((word) => word.startsWith('-'))) || index === 0;
-  return isOption && isFrom(site.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
+  return isOption && isFrom(placement.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
 }
 
 /** The reply that any healthy server eventually gives; used if the actual server is not known. */
@@ -73,7 +73,7 @@ export async function redisCli(
   if ('unsimulated' in parsed) return { stdout: '', stderr: '', exitCode: 0 };
   const { options } = parsed;
   const { host, port } = options;
-  if (options.tool === 'version') return { stdout: 'redis-cli 7.0.15\n', stderr: '', exitCode: 0 };
+  if (options.mode === 'version') return { stdout: 'redis-cli 7.0.15\n', stderr: '', exitCode: 0 };
   const stdin = String(context.stdin ?? '');
   const commands =
     parsed.words.length > 0
@@ -99,7 +99,7 @@ export async function redisCli(
   const isAuthenticated = needsNoAuth(target.config) || (options.password !== null && authError === '');
   const stdout = print((words) => (isAuthenticated ? answerOf(target, words, scheduler) : NOAUTH));
   const firstLine = stdout.trim().split('\n')[0]!;
-  state.lastQuery = { host, port, container: target.container.site.name, why: 'answers', what: firstLine };
+  state.lastQuery = { host, port, container: target.container.placement.name, why: 'answers', detail: firstLine };
   if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();
   return { stdout, stderr: authError === '' ? '' : `AUTH failed: ${authError}\n`, exitCode: 0 };
 }

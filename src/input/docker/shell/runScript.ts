@@ -316,12 +316,12 @@ export async function runScript(
     const output = exit === null ? {} : { message: lastOutput(exit) };
     return { servers, failure: { why: 'endless', ...output, ...awaited } };
   }
-  if (isEndless || exit === null) return { servers, orders, questions, failure: null };
+  if (isEndless || exit === null) return { servers, replicaofCommands: orders, queries: questions, failure: null };
   const daemon = exit.exitCode === 0 ? servers.find(isDaemon) : undefined;
   if (daemon !== undefined) return startAlone(daemon);
   return {
     servers: [],
-    orders,
+    replicaofCommands: orders,
     failure: {
       why: 'ended',
       status: exit.exitCode,

@@ -31,7 +31,7 @@ export type Running = RunningRedis | RunningSentinel;
  * once.
  */
 export function runningOf(server: StartedServer, container: Container, sinceS: number): Running | null {
-  const version = container.site.version ?? undefined;
+  const version = container.placement.version ?? undefined;
   const at = startOf('');
   const problems: Problems = [];
   const call = readServerCall(server.words, at);

@@ -82,7 +82,7 @@ export class StartupScheduler {
     };
     for (;;) {
       for (const state of pending) {
-        const { needs } = state.container.site;
+        const { needs } = state.container.placement;
         if (needs.every((need) => this.#isMet(need)))
           schedule(state, needs.length === 0 ? 0 : DEPENDENT_START_DELAY_S);
       }
@@ -131,7 +131,7 @@ export class StartupScheduler {
 
   #isMet({ service, until }: Need): boolean {
     return this.states
-      .filter(({ container }) => container.site.service === service)
+      .filter(({ container }) => container.placement.service === service)
       .every(({ phase, failure, servers }) => {
         if (until === 'started') return phase !== 'created';
         if (failure?.why === 'other-program') return true;
@@ -208,25 +208,25 @@ export class StartupScheduler {
 
   /** Resolves a host and port to the target containers and the port inside them. */
   #resolveTarget(
-    { site, hosts, hostname }: Container,
+    { placement, hosts, hostname }: Container,
     name: string,
     port: number,
   ): [readonly Player[], number] {
-    const host = site.extraHosts.get(name) ?? name;
+    const host = placement.extraHosts.get(name) ?? name;
     const isOwn = LOOPBACK.test(host) || host === hostname;
     const targetAddresses = hosts.get(host) ?? [host];
-    const targets = this.states.filter(({ container: { site: other } }) =>
+    const targets = this.states.filter(({ container: { placement: other } }) =>
       isOwn
-        ? other.machine === site.machine
+        ? other.machine === placement.machine
         : other.addresses.some((address) => targetAddresses.includes(address)),
     );
     const listens = (state: Player) => state.servers.some(({ config }) => config.port === port);
-    const isDockerHost = isOwn ? site.machine === HOST_NETWORK : targets.length === 0 && !hosts.has(host);
+    const isDockerHost = isOwn ? placement.machine === HOST_NETWORK : targets.length === 0 && !hosts.has(host);
     if (!isDockerHost || targets.some(listens)) return [targets, port];
-    const publisher = this.states.find(({ container }) => container.site.published.has(port));
-    if (publisher !== undefined) return [[publisher], publisher.container.site.published.get(port)!];
+    const publisher = this.states.find(({ container }) => container.placement.published.has(port));
+    if (publisher !== undefined) return [[publisher], publisher.container.placement.published.get(port)!];
     const onHostNetwork = this.states.filter(
-      (state) => state.container.site.machine === HOST_NETWORK && listens(state),
+      (state) => state.container.placement.machine === HOST_NETWORK && listens(state),
     );
     return [onHostNetwork.length > 0 ? onHostNetwork : targets, port];
   }
@@ -249,24 +249,24 @@ export class StartupScheduler {
   #explainUnreachable(from: Container, host: string, port: number): Awaited | null {
     const [[other]] = this.#resolveTarget(from, host, port);
     if (other === undefined) {
-      const isKnown = from.hosts.has(host) || from.site.extraHosts.has(host);
+      const isKnown = from.hosts.has(host) || from.placement.extraHosts.has(host);
       const isExternal = isKnown || /^(?!tasks\.).*\./.test(host);
-      return isExternal ? null : { host, port, container: null, why: 'unknown', what: '' };
+      return isExternal ? null : { host, port, container: null, why: 'unknown', detail: '' };
     }
     const { phase, failure, servers, lastQuery } = other;
-    const { name, needs } = other.container.site;
+    const { name, needs } = other.container.placement;
     if (failure?.why === 'other-program') return null;
     const awaited = { host, port, container: name };
     if (phase === 'created') {
       const need = needs.find((each) => !this.#isMet(each));
-      return { ...awaited, why: 'not-started', what: need?.service ?? '' };
+      return { ...awaited, why: 'not-started', detail: need?.service ?? '' };
     }
     if (servers.length > 0) {
-      return { ...awaited, why: 'no-server', what: servers.map(({ config }) => config.port).join(', ') };
+      return { ...awaited, why: 'no-server', detail: servers.map(({ config }) => config.port).join(', ') };
     }
     const isStarting = phase === 'running' || failure?.why === 'endless';
     return isStarting && lastQuery !== null && other.container !== from
-      ? { ...awaited, why: 'waits', what: lastQuery.container ?? lastQuery.host }
-      : { ...awaited, why: 'ended', what: '' };
+      ? { ...awaited, why: 'waits', detail: lastQuery.container ?? lastQuery.host }
+      : { ...awaited, why: 'ended', detail: '' };
   }
 }

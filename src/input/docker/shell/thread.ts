@@ -56,7 +56,7 @@ async function startWithRestarts(state: Player): Promise<Start> {
     const { failure } = start;
     const failedOnDependency =
       failure?.why === 'ended' && failure.status !== 0 && failure.awaited !== undefined;
-    if (!failedOnDependency || !container.site.isRestarted || !(await scheduler.waitForNewServer())) break;
+    if (!failedOnDependency || !container.placement.isRestarted || !(await scheduler.waitForNewServer())) break;
     start = await run(container, state);
   }
   return start;
@@ -78,10 +78,10 @@ await scheduler.startAll(async (state) => {
 for (const [state, first] of scripted) {
   const start = (await findsMaster(state, scheduler, run)) ? { ...first, findsMaster: true } : first;
   if (start !== first) post({ index: scheduler.states.indexOf(state), start });
-  if (state.container.tried === undefined || start.servers.length === 0) continue;
+  if (state.container.trialVariables === undefined || start.servers.length === 0) continue;
   const trials = trialsOf(state.container, start);
   let next = trials.next();
   while (!next.done) next = trials.next(await run(next.value, state));
-  post({ index: scheduler.states.indexOf(state), start: { ...start, lessons: next.value } });
+  post({ index: scheduler.states.indexOf(state), start: { ...start, trialResults: next.value } });
 }
 post(null);

@@ -7,7 +7,7 @@ export const aclTooWide: UnplayedRule = {
   severity: 'note',
   when: 'The Sentinels log in as a user who may do everything, though there are users with rules of their own.',
   costs: 'Who has their password has all data.',
-  mend: 'A user for the Sentinels with the rules that they need.',
+  fix: 'A user for the Sentinels with the rules that they need.',
   source: 'What a Sentinel sends to servers: sentinelSendPeriodicCommands, sentinelSendSlaveOf',
   unplayed: 'needs-an-intruder',
   find: ({ groups }) =>

@@ -11,7 +11,7 @@ export const addressNotFixed: PlayedRule = {
   when: 'An address stands in the files that Docker chose, or a name that is looked up only once.',
   costs:
     'After a restart another container may have it: Sentinels and replicas look for the master in the wrong place.',
-  mend: 'ipv4_address for the nodes; from Redis 6.2 on names will do, too.',
+  fix: 'ipv4_address for the nodes; from Redis 6.2 on names will do, too.',
   source: 'createSentinelAddr; address management of Docker',
   find: (context) => {
     const { draft, compose } = context;
@@ -20,7 +20,7 @@ export const addressNotFixed: PlayedRule = {
     const [group] = context.groups;
     const nodes = group === undefined ? [] : [nameOf(group.master)];
     if (loadHits.length > 0) return about(loadHits, { outage: 'moved', group, nodes });
-    const addressesOf = (name: string) => [...(compose.origins.get(name)?.place.addresses.values() ?? [])];
+    const addressesOf = (name: string) => [...(compose.origins.get(name)?.instance.addresses.values() ?? [])];
     const lines = [
       ...context.monitorSets.flatMap(({ monitors }) =>
         monitors.map(({ sentinel, master, at }) => ({ from: sentinel, place: master, at })),

@@ -10,7 +10,7 @@ export const backlogSmall: UnplayedRule = {
   severity: 'note',
   when: 'repl-backlog-size is less than the default of 1 MB.',
   costs: 'A replica that is away for longer than it lasts copies all data anew.',
-  mend: 'Write rate times the longest outage that you expect.',
+  fix: 'Write rate times the longest outage that you expect.',
   source: 'addReplyReplicationBacklog; R-BKLG-5',
   unplayed: 'hangs-on-writes',
   find: ({ groups }) =>

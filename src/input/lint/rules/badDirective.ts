@@ -7,7 +7,7 @@ export const badDirective: PlayedRule = {
   severity: 'error',
   when: 'A line that the server refuses: an unknown word, a wrong unit, a comment after a value.',
   costs: 'The server does not start.',
-  mend: 'Write the line as the server wants it.',
+  fix: 'Write the line as the server wants it.',
   source: 'loadServerConfigFromString, sentinelHandleConfiguration',
   find: (context) =>
     about(oncePerMessage(saidOf(context, 'bad-directive')), missing(context, refusedIn(context))),

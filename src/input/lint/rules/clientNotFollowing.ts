@@ -9,7 +9,7 @@ export const clientNotFollowing: PlayedRule = {
   severity: 'warning',
   when: 'An application is given the address of one Redis, or of one Sentinel of several, or is on another network than the servers.',
   costs: 'The failover works, and the application stays down.',
-  mend: 'A client library that asks Sentinels, and all of their addresses.',
+  fix: 'A client library that asks Sentinels, and all of their addresses.',
   source: 'Redis documentation, "Guidelines for Redis clients with support for Redis Sentinel"; R-CLI-4',
   find: (context) => {
     const endpoints = toldTo(context);
@@ -36,7 +36,7 @@ export const clientNotFollowing: PlayedRule = {
       }
       const sentinelEndpoint = serviceEndpoints.find(({ nodes }) => nodes.some(isSentinel));
       const isOnOtherNetwork = (name: string) => {
-        const serverNetworks = context.compose?.origins.get(name)?.place.service.networks ?? [];
+        const serverNetworks = context.compose?.origins.get(name)?.instance.service.networks ?? [];
         return !serverNetworks.some(({ network }) =>
           service.networks.some((each) => each.network === network),
         );

@@ -10,7 +10,7 @@ export const clientTimeout: PlayedRule = {
   when: 'A variable of an application has it wait for an answer of Redis for longer than down-after-milliseconds.',
   costs:
     'A master that falls silent is replaced, and the application still waits for the answer of the old one.',
-  mend: 'A time-out of a second or two.',
+  fix: 'A time-out of a second or two.',
   source: 'docs/clients.md, recorded and simulated',
   find: (context) => {
     const endpoints = toldTo(context);

@@ -8,13 +8,13 @@ export const clientsOutsideDocker: UnplayedRule = {
   severity: 'warning',
   when: 'A port of a Sentinel is published, and the master that it names has an address that means nothing outside of Docker.',
   costs: 'Clients elsewhere reach the Sentinel, but not the master.',
-  mend: "Announce the host's address and published ports, or keep the port to the network of the project.",
+  fix: "Announce the host's address and published ports, or keep the port to the network of the project.",
   source: 'Redis documentation, "Sentinel, Docker, NAT, and possible issues"',
   unplayed: 'outside-of-redis',
   find: ({ groups, draft, compose }) =>
     groups.flatMap(({ monitors, master }) => {
       const exposed = monitors.find(({ sentinel, master: { host, port } }) => {
-        const hasOwnMachine = compose?.origins.get(nameOf(sentinel))?.place.machine !== undefined;
+        const hasOwnMachine = compose?.origins.get(nameOf(sentinel))?.instance.machine !== undefined;
         const isRoutable =
           (hasOwnMachine || draft.wiring.published.has(`${host}:${port}`)) && !isLoopback(host);
         return !isRoutable && exposureOf(compose, sentinel) === 'everybody';

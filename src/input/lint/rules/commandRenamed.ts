@@ -7,7 +7,7 @@ export const commandRenamed: PlayedRule = {
   severity: 'error',
   when: 'A command that Sentinels need has another name on the nodes, or their user may not run it.',
   costs: 'They promote nobody.',
-  mend: 'sentinel rename-command <master> <command> <its name there>, or the missing rules of the user.',
+  fix: 'sentinel rename-command <master> <command> <its name there>, or the missing rules of the user.',
   source: 'sentinelInstanceMapCommand; R-NAME-2',
   find: ({ groups }) =>
     groups.flatMap((group) =>

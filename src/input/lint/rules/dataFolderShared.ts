@@ -10,7 +10,7 @@ export const dataFolderShared: PlayedRule = {
   when: 'Two servers write into one data folder.',
   costs:
     'A replica deletes the append-only file of the master, and of snapshots the last one wins: a crash loses what came after.',
-  mend: 'A volume or a folder for each server.',
+  fix: 'A volume or a folder for each server.',
   source: 'aofDelHistoryFiles, rdbSave',
   find: (context) => {
     const files = context.draft.redis.flatMap((server) => {

@@ -11,13 +11,13 @@ export const dataLossOnRestart: PlayedRule = {
   when: 'The master starts again by itself after a crash, and what it saved is old; or nothing is saved at all.',
   costs:
     'It is back before the Sentinels notice, and all replicas copy what it has: up to an hour of writes is gone, or everything.',
-  mend: 'appendonly yes on all nodes.',
+  fix: 'appendonly yes on all nodes.',
   source: 'loadDataFromDisk, masterTryPartialResynchronization; R-LOSS-6, R-LOSS-7',
   find: ({ groups, compose }) =>
     groups.flatMap((group) => {
       const { master, replicas } = group;
       const fault: Fault = { outage: 'restart', group };
-      const service = compose?.origins.get(nameOf(master))?.place.service;
+      const service = compose?.origins.get(nameOf(master))?.instance.service;
       if (service === undefined || replicas.length === 0 || master.node.config.appendonly) return [];
       const autoRestarts = restarts(service);
       const name = nameOf(master);

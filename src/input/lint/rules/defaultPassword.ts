@@ -13,7 +13,7 @@ export const defaultPassword: UnplayedRule = {
   severity: 'note',
   when: 'The password stands in plain text in the files; or the user default needs none, as an ACL file does not name it.',
   costs: 'It is known to whoever has the files.',
-  mend: 'A secret in a file of its own; user default off.',
+  fix: 'A secret in a file of its own; user default off.',
   source: 'ACLLoadFromFile, ACLCreateDefaultUser',
   unplayed: 'needs-an-intruder',
   find: (context) => {

@@ -8,7 +8,7 @@ export const deprecatedDirective: UnplayedRule = {
   severity: 'note',
   when: 'A line has the name that a directive had before Redis 5.',
   costs: 'It works, until a version comes that has forgotten it.',
-  mend: 'The name with replica in it.',
+  fix: 'The name with replica in it.',
   source: 'The table of directives of Redis 7, where the old names are aliases',
   unplayed: 'harmless',
   find: ({ draft }) => {

@@ -22,7 +22,7 @@ export const doesNotStart: PlayedRule = {
   severity: 'error',
   when: 'Docker Compose refuses the file, or a container ends before its server starts.',
   costs: 'Nothing runs, or no Sentinel does: nobody takes over.',
-  mend: 'See what the container says: its last words are in the message.',
+  fix: 'See what the container says: its last words are in the message.',
   source: 'Compose specification; docker-entrypoint.sh of the official image',
   find: (context) =>
     about(oncePerMessage(saidOf(context, 'does-not-start')), missing(context, refusedIn(context))).map(

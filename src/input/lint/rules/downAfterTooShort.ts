@@ -9,7 +9,7 @@ export const downAfterTooShort: PlayedRule = {
   when: 'down-after-milliseconds is 1 s or less.',
   costs:
     'A long command, a fork or a busy machine starts a failover, with its lost writes and cut connections.',
-  mend: 'sentinel down-after-milliseconds <master> 5000',
+  fix: 'sentinel down-after-milliseconds <master> 5000',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {

@@ -15,7 +15,7 @@ export const failoverTimeout: PlayedRule = {
   when: 'failover-timeout is below 1 s, or a minute and more; the default is 3 minutes.',
   costs:
     'Too short: the leader gives up before it has seen the promotion. Too long: after a failed attempt the next one starts only after twice this time.',
-  mend: 'sentinel failover-timeout <master> 20000',
+  fix: 'sentinel failover-timeout <master> 20000',
   source: 'sentinelFailoverWaitPromotion, sentinelStartFailoverIfNeeded; S-START-2',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {

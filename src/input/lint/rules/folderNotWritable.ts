@@ -41,7 +41,7 @@ function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonl
   const logFolder = log === '' ? null : closedFolder(origin, posix.dirname(posix.resolve(folder, log)));
   // A log in a root-owned volume fails on every machine, so it is reported as an error in the directive
   // instead.
-  if (logFolder?.mount.isRoots) return [];
+  if (logFolder?.mount.isRootOwned) return [];
   if (logFolder !== null) return [{ server, use: 'log', ...logFolder }];
   const data = closedFolder(origin, folder);
   const use = server.node.config.appendonly ? 'append-only file' : 'snapshots';
@@ -57,7 +57,7 @@ export const folderNotWritable: PlayedRule = {
   severity: 'warning',
   when: 'On Linux a server may not write its log or its data: the folder belongs to another user, such as one that Docker makes because it is missing.',
   costs: 'The server exits at its start, or can save nothing.',
-  mend: 'Keep data in /data, which the image gives to its user, and leave logfile out: docker logs has them.',
+  fix: 'Keep data in /data, which the image gives to its user, and leave logfile out: docker logs has them.',
   source:
     'loadServerConfigFromString, aofOpenIfNeededOnServerStart; docker-entrypoint.sh of the official image',
   find: (context) => {
@@ -67,14 +67,14 @@ export const folderNotWritable: PlayedRule = {
       const [first] = failures;
       if (first === undefined) return [];
       const names = failures.map(({ server }) => nameOf(server));
-      const cause = first.mount.isRoots
+      const cause = first.mount.isRootOwned
         ? `Docker makes the volume at ${first.mount.target} for root, and redis-server runs as another user`
         : first.isMissing
           ? `On Linux Docker makes the missing folder of ${first.mount.target} for root, and redis-server runs as another user`
           : `On Linux the folder of ${first.mount.target} belongs to another user than redis, as whom the image runs redis-server`;
       const message = `${cause}: ${list(names)} ${failures.length === 1 ? singular : plural}.`;
       const fault = missing(context, names);
-      const isBitnami = !first.mount.isRoots && first.mount.target.startsWith('/bitnami/');
+      const isBitnami = !first.mount.isRootOwned && first.mount.target.startsWith('/bitnami/');
       return [
         {
           at: first.mount.at,

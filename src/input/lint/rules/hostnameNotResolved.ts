@@ -26,7 +26,7 @@ export const hostnameNotResolved: PlayedRule = {
   severity: 'error',
   when: 'Sentinels watch a host name, and may not look up names: from Redis 6.2 on they need a line for that.',
   costs: 'Each Sentinel exits at its start: nobody takes over.',
-  mend: 'sentinel resolve-hostnames yes, or a fixed address in place of the name.',
+  fix: 'sentinel resolve-hostnames yes, or a fixed address in place of the name.',
   source: 'createSentinelAddr; S-HOST-3',
   find: (context) => {
     const rejecting = context.monitorSets.flatMap(({ monitors }) => monitors).filter(rejectsHostname);

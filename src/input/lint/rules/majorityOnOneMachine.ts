@@ -8,7 +8,7 @@ export const majorityOnOneMachine: PlayedRule = {
   severity: 'warning',
   when: 'So many Sentinels are on one machine that the others have no majority without it.',
   costs: 'When that machine fails, nobody takes over.',
-  mend: 'One Sentinel a machine, on three machines.',
+  fix: 'One Sentinel a machine, on three machines.',
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) => {
     const { monitorSets, boxes, draft } = context;

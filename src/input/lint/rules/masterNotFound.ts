@@ -26,7 +26,7 @@ export const masterNotFound: PlayedRule = {
   severity: 'error',
   when: 'The address that Sentinels watch leads to no Redis of the deployment.',
   costs: 'They see a dead master without replicas, for ever: nobody takes over.',
-  mend: 'The service name of the master, or its fixed address.',
+  fix: 'The service name of the master, or its fixed address.',
   source: 'sentinelReconnectInstance',
   find: (context) =>
     oncePerLine(saidOf(context, 'master-not-found'))

@@ -7,7 +7,7 @@ export const masterWithoutMasterauth: PlayedRule = {
   severity: 'warning',
   when: 'The nodes ask for a password, the replicas have it, and the first master does not.',
   costs: 'After a failover the old master is refused by the new one for ever: the group stays a node short.',
-  mend: 'The same masterauth on every node.',
+  fix: 'The same masterauth on every node.',
   source: 'syncWithMaster; R-RSM-8',
   find: ({ groups }) =>
     groups.flatMap((group) => {

@@ -8,7 +8,7 @@ export const minReplicasMasterOnly: PlayedRule = {
   severity: 'warning',
   when: 'min-replicas-to-write stands on the first master, and on no replica.',
   costs: 'After the first failover nothing keeps a master that is cut off from taking writes.',
-  mend: 'The same two lines on all nodes.',
+  fix: 'The same two lines on all nodes.',
   source: 'refreshGoodSlavesCount; R-MINREP-9',
   find: ({ groups }) =>
     groups.flatMap((group) => {

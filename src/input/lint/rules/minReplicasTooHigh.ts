@@ -8,7 +8,7 @@ export const minReplicasTooHigh: PlayedRule = {
   when: 'min-replicas-to-write is the number of replicas, or more.',
   costs:
     'One replica that is down stops all writes, and where all nodes ask for as many, so does a failover.',
-  mend: 'At most one less than there are replicas.',
+  fix: 'At most one less than there are replicas.',
   source: 'refreshGoodSlavesCount; R-MINREP-8',
   find: ({ groups }) =>
     groups.flatMap((group) => {

@@ -9,7 +9,7 @@ export const missingAuthPass: PlayedRule = {
   severity: 'error',
   when: 'The nodes ask for a password, and the Sentinels have none.',
   costs: 'They see a healthy master as down, learn of no replica, and replace nobody.',
-  mend: 'sentinel auth-pass <master> <password>, and auth-user where the users have names.',
+  fix: 'sentinel auth-pass <master> <password>, and auth-user where the users have names.',
   source: 'sentinelSendAuthIfNeeded; S-LINK-12',
   find: ({ groups }) =>
     groups.flatMap((group) => {

@@ -9,7 +9,7 @@ export const nameVanishes: PlayedRule = {
   when: 'The Sentinels watch the name of a container, which Docker forgets while that container is stopped.',
   costs:
     'Each look-up that fails stops the whole Sentinel for as long as it takes: where that is long, it is in TILT all the time, and nobody takes over.',
-  mend: 'An ipv4_address for each node, and addresses in place of names.',
+  fix: 'An ipv4_address for each node, and addresses in place of names.',
   source: 'sentinelReconnectInstance, sentinelCheckTiltCondition; S-TILT-1',
   find: ({ groups, compose, draft }) =>
     compose === null

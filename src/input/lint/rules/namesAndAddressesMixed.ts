@@ -10,7 +10,7 @@ export const namesAndAddressesMixed: UnplayedRule = {
   when: 'Replicas follow a name, and the Sentinels know the address.',
   costs:
     'With the first INFO after failover-timeout the Sentinels point the replicas at the address, which cuts off their clients once.',
-  mend: 'One of the two everywhere.',
+  fix: 'One of the two everywhere.',
   source: 'sentinelRefreshInstanceInfo; S-ROLE-6',
   unplayed: 'harmless',
   find: ({ groups }) =>

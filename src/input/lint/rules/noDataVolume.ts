@@ -17,7 +17,7 @@ export const noDataVolume: PlayedRule = {
   when: 'The data of a server lies in its container alone.',
   costs:
     'After docker compose down it is gone; where only the master has a volume, all that was written since a failover.',
-  mend: 'A named volume for each server.',
+  fix: 'A named volume for each server.',
   source: 'VOLUME /data in the Dockerfile of the official image',
   find: (context) => [
     ...saidOf(context, 'no-data-volume').map(({ at }) => ({

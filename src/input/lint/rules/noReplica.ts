@@ -6,7 +6,7 @@ export const noReplica: PlayedRule = {
   severity: 'error',
   when: 'The watched master has no replica.',
   costs: 'The master dies and the Sentinels give up: there is nothing to promote.',
-  mend: 'Two replicas.',
+  fix: 'Two replicas.',
   source: 'sentinelSelectSlave; S-SELECT-1',
   find: (context) =>
     context.groups

@@ -7,13 +7,13 @@ export const noRestartPolicy: UnplayedRule = {
   severity: 'note',
   when: 'The master has no restart policy.',
   costs: 'What has crashed stays away until somebody looks, and after a reboot nothing runs.',
-  mend: 'restart: unless-stopped, together with appendonly yes.',
+  fix: 'restart: unless-stopped, together with appendonly yes.',
   source: 'Docker documentation, "Start containers automatically"',
   unplayed: 'until-somebody-comes',
   find: ({ groups, compose }) =>
     groups
       .flatMap(({ master }) => {
-        const service = compose?.origins.get(nameOf(master))?.place.service;
+        const service = compose?.origins.get(nameOf(master))?.instance.service;
         return service === undefined || restarts(service) ? [] : [service];
       })
       .slice(0, 1)

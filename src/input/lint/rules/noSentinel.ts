@@ -6,7 +6,7 @@ export const noSentinel: PlayedRule = {
   severity: 'error',
   when: 'No Sentinel is among the containers that start.',
   costs: 'The master dies, and nobody takes over.',
-  mend: 'Three Sentinels, on three machines.',
+  fix: 'Three Sentinels, on three machines.',
   source: 'Redis documentation, "High availability with Redis Sentinel"',
   find: (context) =>
     about(saidOf(context, 'no-sentinel'), { outage: 'no-failover', group: context.groups[0] }),

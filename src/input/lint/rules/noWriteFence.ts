@@ -21,7 +21,7 @@ export const noWriteFence: PlayedRule = {
   severity: 'warning',
   when: 'A master that is cut off goes on taking writes: min-replicas-to-write is 0, or min-replicas-max-lag is longer than a failover takes; or a replica takes writes of its own.',
   costs: 'Those writes are acknowledged, and lost when the master is found and demoted.',
-  mend: 'min-replicas-to-write 1 and min-replicas-max-lag 3, on all nodes.',
+  fix: 'min-replicas-to-write 1 and min-replicas-max-lag 3, on all nodes.',
   source: 'refreshGoodSlavesCount; R-MINREP-1',
   find: (context) =>
     context.groups.flatMap((group) => {

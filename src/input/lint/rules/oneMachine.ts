@@ -6,7 +6,7 @@ import type { LintContext } from '../site.ts';
 
 /** Returns the container that runs all servers and Sentinels. Null if there is no such container. */
 function onlyContainer({ compose, draft }: LintContext): string | null {
-  const containers = new Set([...(compose?.origins.values() ?? [])].map(({ place }) => place.name));
+  const containers = new Set([...(compose?.origins.values() ?? [])].map(({ instance }) => instance.name));
   return containers.size === 1 && draft.redis.length > 1 && draft.sentinels.length > 0
     ? [...containers][0]!
     : null;
@@ -17,7 +17,7 @@ export const oneMachine: PlayedRule = {
   severity: 'note',
   when: 'All nodes are on one machine, as always with Docker Compose alone.',
   costs: 'The machine fails, and with it every Redis and every Sentinel.',
-  mend: 'Nodes and Sentinels on three machines.',
+  fix: 'Nodes and Sentinels on three machines.',
   source: 'Redis documentation, "Example Sentinel deployments"',
   find: (context) => {
     const {
@@ -29,7 +29,7 @@ export const oneMachine: PlayedRule = {
     if (compose === null || boxes.size > 0) return [];
     // A Docker Swarm has several machines.
     const isElsewhere = ({ machine, service }: Place) => machine !== undefined || isForSwarm(service.yaml);
-    if ([...compose.origins.values()].some(({ place }) => isElsewhere(place))) return [];
+    if ([...compose.origins.values()].some(({ instance }) => isElsewhere(instance))) return [];
     const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? startOf(draft.file);
     const fault = { outage: 'reboot', group } as const;
     const container = onlyContainer(context);

@@ -11,7 +11,7 @@ export const openToNetwork: PlayedRule = {
   severity: 'warning',
   when: 'A server or a Sentinel can be reached from everywhere, and asks for no password.',
   costs: 'One FLUSHALL, REPLICAOF or SENTINEL REMOVE of anybody is an outage.',
-  mend: 'Publish the port on 127.0.0.1 only, or set passwords.',
+  fix: 'Publish the port on 127.0.0.1 only, or set passwords.',
   source: 'Redis documentation, "Security"; protected mode is off in the official image',
   find: (context) => {
     const { draft, compose, groups } = context;

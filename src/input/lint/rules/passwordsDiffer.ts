@@ -6,7 +6,7 @@ export const passwordsDiffer: PlayedRule = {
   severity: 'warning',
   when: 'A password does not fit everywhere: it may do for the present roles only.',
   costs: 'Replicas that are refused have no data, Sentinels that are refused promote nobody.',
-  mend: 'One password for all nodes, as requirepass, masterauth and auth-pass.',
+  fix: 'One password for all nodes, as requirepass, masterauth and auth-pass.',
   source: 'syncWithMaster, sentinelSendAuthIfNeeded; R-RSM-6, R-RSM-8',
   find: (context) => [...context.groups.flatMap(misfitsIn), ...misfitsAmong(context)],
 };

@@ -9,7 +9,7 @@ export const portsPublished: UnplayedRule = {
   severity: 'note',
   when: 'A server can be reached from everywhere, and only its password protects it.',
   costs: 'Whoever knows the password can do everything.',
-  mend: 'Publish the port on 127.0.0.1 only, if nobody elsewhere needs it.',
+  fix: 'Publish the port on 127.0.0.1 only, if nobody elsewhere needs it.',
   source: 'Redis documentation, "Security"',
   unplayed: 'needs-an-intruder',
   find: ({ draft, compose }) => {

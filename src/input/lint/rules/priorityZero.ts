@@ -6,7 +6,7 @@ export const priorityZero: PlayedRule = {
   severity: 'error',
   when: 'Every replica has replica-priority 0, which forbids to promote it.',
   costs: 'The master dies, and nobody takes over.',
-  mend: 'Another number for at least one of them.',
+  fix: 'Another number for at least one of them.',
   source: 'sentinelSelectSlave; S-SELECT-1',
   find: ({ groups }) =>
     groups

@@ -20,8 +20,8 @@ function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit
   const services = new Map(
     nodes.flatMap((each) => {
       const origin = compose?.origins.get(nameOf(each));
-      const hasOwnNetwork = origin !== undefined && origin.place.sharesWith === null;
-      return hasOwnNetwork ? [[origin.place.service, each] as const] : [];
+      const hasOwnNetwork = origin !== undefined && origin.instance.sharesWith === null;
+      return hasOwnNetwork ? [[origin.instance.service, each] as const] : [];
     }),
   );
   return [...services].flatMap(([service, first]) => {
@@ -85,7 +85,7 @@ function listConnections(context: LintContext): readonly Connection[] {
  */
 function findHostPortUsedInternally(context: LintContext): readonly PlayedHit[] {
   const wrong = listConnections(context).find(({ node, host, port }) => {
-    const container = node === undefined ? undefined : context.compose?.origins.get(nameOf(node))?.place;
+    const container = node === undefined ? undefined : context.compose?.origins.get(nameOf(node))?.instance;
     const isHostPort = container?.service.ports.some(
       ({ published, target }) => published === port && target !== port,
     );
@@ -103,7 +103,7 @@ export const publishedPortMismatch: PlayedRule = {
   severity: 'warning',
   when: 'A port of a container is published on which no server of it listens, or one of the host is used within the network.',
   costs: 'Nobody reaches the server there.',
-  mend: 'Publish the port that the server listens on, and use that one within the network.',
+  fix: 'Publish the port that the server listens on, and use that one within the network.',
   source: 'Compose specification, `ports`',
   find: (context) => [
     ...about(findUnusedPublishedPorts(context), null),

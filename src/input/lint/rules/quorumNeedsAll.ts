@@ -7,7 +7,7 @@ export const quorumNeedsAll: PlayedRule = {
   severity: 'warning',
   when: 'No Sentinel may be missing: the quorum, or the majority that elects a leader, is all of them.',
   costs: 'With one Sentinel down there is no failover any more.',
-  mend: 'Three Sentinels and quorum 2.',
+  fix: 'Three Sentinels and quorum 2.',
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) =>
     !isWhole(context, 'sentinel')

@@ -16,7 +16,7 @@ export const quorumOne: PlayedRule = {
   severity: 'warning',
   when: 'Quorum 1 with several Sentinels.',
   costs: 'One Sentinel that cannot reach a healthy master is enough to have it replaced.',
-  mend: 'Quorum 2.',
+  fix: 'Quorum 2.',
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {

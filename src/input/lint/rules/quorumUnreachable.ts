@@ -34,7 +34,7 @@ export const quorumUnreachable: PlayedRule = {
   severity: 'error',
   when: 'The quorum is greater than the number of Sentinels that watch the master.',
   costs: 'The master dies, one Sentinel after the other sees it, and nothing follows.',
-  mend: 'Three Sentinels and quorum 2.',
+  fix: 'Three Sentinels and quorum 2.',
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
   find: (context) =>
     !isWhole(context, 'sentinel')

@@ -7,7 +7,7 @@ export const replicaUnusable: PlayedRule = {
   severity: 'warning',
   when: 'The Sentinels cannot use a replica: it announces an address where it does not listen, lets nobody in, follows another replica, or is seen at the address of the network.',
   costs: 'It is never promoted, and after a failover it goes on following the old master.',
-  mend: 'Announce what is true, set a password or protected-mode no, and follow the master itself.',
+  fix: 'Announce what is true, set a password or protected-mode no, and follow the master itself.',
   source: 'sentinelRefreshInstanceInfo, sentinelSelectSlave; S-ROLE-5',
   find: (context) => [
     ...about(oncePerLine(saidOf(context, 'replica-unusable')), {

@@ -19,7 +19,7 @@ export const rolesNotKept: PlayedRule = {
   when: 'A node that restarts takes its first role: it stands on the command line, in the environment, or in a file that Redis cannot rewrite.',
   costs:
     'A promoted replica that restarts follows the first master again, and nobody can write until the Sentinels have found out. When all restart, the data of the first master wins, however old.',
-  mend: FIX,
+  fix: FIX,
   source: 'sentinelSendSlaveOf, configRewriteCommand; R-LOSS-14',
   find: (context) =>
     context.groups.flatMap((group) => {

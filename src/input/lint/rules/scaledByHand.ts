@@ -5,7 +5,7 @@ import { type LintContext, nameOf, type Watch } from '../site.ts';
 /** Checks whether the quorum is still reached without the `--scale` options found in a README or script. */
 function hitOf({ compose }: LintContext, { monitors }: Watch): Hit | null {
   const services = new Set(
-    monitors.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.place.service ?? []),
+    monitors.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.instance.service ?? []),
   );
   const scaled = [...services].filter(({ scale, count }) => scale !== undefined && scale.count === count);
   const [first] = scaled;
@@ -25,7 +25,7 @@ export const scaledByHand: UnplayedRule = {
   severity: 'warning',
   when: 'The compose file starts fewer Sentinels than the quorum; a README or a script adds the others with --scale.',
   costs: 'Whoever types docker compose up has no failover: it stops those that are more than one, too.',
-  mend: 'deploy: { replicas: 3 } for the service of the Sentinels, in the compose file.',
+  fix: 'deploy: { replicas: 3 } for the service of the Sentinels, in the compose file.',
   source: 'Docker documentation, "docker compose up"',
   unplayed: 'outside-of-redis',
   find: (context) => context.monitorSets.flatMap((monitorSet) => hitOf(context, monitorSet) ?? []),

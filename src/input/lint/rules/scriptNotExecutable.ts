@@ -15,7 +15,7 @@ interface Script {
 /**
  * Finds a host file that Docker or the official entrypoint runs as a program although it is not executable.
  */
-function findNonExecutableScript({ place: { service }, image, server }: Origin): Script | null {
+function findNonExecutableScript({ instance: { service }, image, server }: Origin): Script | null {
   const { entrypoint, command, at } = service;
   const first = (entrypoint?.words ?? image.entrypoint)[0];
   const second = (command?.words ?? (entrypoint === null ? image.command : []))[0];
@@ -34,7 +34,7 @@ export const scriptNotExecutable: PlayedRule = {
   severity: 'error',
   when: 'A container starts with a script of this machine that is not executable.',
   costs: 'Docker says "permission denied", and the container does not start.',
-  mend: 'chmod +x',
+  fix: 'chmod +x',
   source: 'execve(2): EACCES',
   find: (context) => {
     const scripts = [...(context.compose?.origins ?? [])].flatMap(([name, origin]) => {

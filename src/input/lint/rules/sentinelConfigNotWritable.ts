@@ -9,7 +9,7 @@ export const sentinelConfigNotWritable: PlayedRule = {
   severity: 'error',
   when: 'A Sentinel may not write its configuration file: it is mounted read-only, or belongs to another user.',
   costs: 'The Sentinel exits at its start.',
-  mend: 'Mount a folder that it may write, and copy a template there at the first start.',
+  fix: 'Mount a folder that it may write, and copy a template there at the first start.',
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
   find: (context) => {
     const files = context.draft.sentinels.map((sentinel) => ({ sentinel, ...keptBy(context, sentinel) }));

@@ -10,7 +10,7 @@ export const sentinelConfigShared: PlayedRule = {
   severity: 'warning',
   when: 'Several Sentinels write one file, or have the same id.',
   costs: 'They take one another for themselves, and never agree.',
-  mend: 'A folder for each Sentinel, and no myid line in a file that is copied.',
+  fix: 'A folder for each Sentinel, and no myid line in a file that is copied.',
   source: 'sentinelFlushConfig, sentinelProcessHelloMessage; S-HELLO-4',
   find: (context) => {
     const { sentinels } = context.draft;

@@ -7,7 +7,7 @@ export const sentinelStateLost: PlayedRule = {
   severity: 'warning',
   when: 'A Sentinel that restarts has forgotten what it knew: its file is mounted alone, which Redis cannot replace from 6.0.9 on, or each start writes it anew.',
   costs: 'After a failover and a restart it watches the first master again, under a new id.',
-  mend: 'Mount a folder in place of the file, and write the file only if it is missing.',
+  fix: 'Mount a folder in place of the file, and write the file only if it is missing.',
   source: 'rewriteConfigOverwriteFile, sentinelFlushConfig; S-PERSIST-1',
   find: (context) => {
     const lossy = context.draft.sentinels

@@ -19,7 +19,7 @@ export const sentinelsAnnounceWrongAddress: PlayedRule = {
   severity: 'warning',
   when: 'What a Sentinel announces leads to no Sentinel, or to another one.',
   costs: 'They cannot ask each other: no agreement, or one that hangs on the few that can be reached.',
-  mend: 'Each announces its own address and port, or none does.',
+  fix: 'Each announces its own address and port, or none does.',
   source: 'sentinelSendHello, sentinelProcessHelloMessage; S-HELLO-1, S-HELLO-7',
   find: ({ draft, groups }) => {
     const { sentinels } = draft;

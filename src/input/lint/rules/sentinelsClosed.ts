@@ -6,7 +6,7 @@ export const sentinelsClosed: PlayedRule = {
   severity: 'error',
   when: 'A Sentinel lets nobody in from other machines: protected-mode yes without a password, or bind 127.0.0.1.',
   costs: 'The others take it for dead. Where all are like that, nobody takes over.',
-  mend: 'protected-mode no, and no bind, in the sentinel.conf of each.',
+  fix: 'protected-mode no, and no bind, in the sentinel.conf of each.',
   source: 'clientAcceptHandler; S-CONF-4',
   find: (context) => context.monitorSets.flatMap((monitorSet) => closedSentinels(context, monitorSet)),
 };

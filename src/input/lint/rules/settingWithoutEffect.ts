@@ -7,7 +7,7 @@ export const settingWithoutEffect: UnplayedRule = {
   severity: 'warning',
   when: 'A variable, a configuration file or a line of one is given to a node, and nothing reads it.',
   costs: 'The owner believes in a quorum, a limit or a password that is not there.',
-  mend: 'Remove it, or put it where it is read.',
+  fix: 'Remove it, or put it where it is read.',
   source: 'The start script of the container, which was run with another value',
   unplayed: 'said-elsewhere',
   find: (context) => [

@@ -41,7 +41,7 @@ export const settingsOnMasterOnly: PlayedRule = {
   severity: 'warning',
   when: 'The first master has a setting that the next one lacks: appendonly, save, maxmemory or its policy.',
   costs: 'After a failover a crash loses up to an hour of writes, or memory has no limit.',
-  mend: 'The same lines on all nodes.',
+  fix: 'The same lines on all nodes.',
   source: 'Settings are not replicated',
   find: ({ groups }) =>
     groups.flatMap((group) =>

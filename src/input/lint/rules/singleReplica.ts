@@ -6,7 +6,7 @@ export const singleReplica: PlayedRule = {
   severity: 'warning',
   when: 'The master has one replica.',
   costs: 'After a failover there is no second copy until the old master is back.',
-  mend: 'Two replicas.',
+  fix: 'Two replicas.',
   source: 'R-MINREP-8',
   find: (context) =>
     context.groups

@@ -8,7 +8,7 @@ export const singleSentinel: PlayedRule = {
   when: 'One Sentinel watches the master, whatever the quorum.',
   costs:
     'While it is down nobody watches, and with quorum 1 it replaces a healthy master that it alone cannot reach.',
-  mend: 'Three Sentinels on three machines, and quorum 2.',
+  fix: 'Three Sentinels on three machines, and quorum 2.',
   source: 'Redis documentation, "Fundamental things to know about Sentinel before deploying"',
   find: (context) => {
     const failed = failedOf(context, 'sentinel');

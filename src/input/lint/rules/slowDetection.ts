@@ -11,7 +11,7 @@ export const slowDetection: PlayedRule = {
   severity: 'warning',
   when: 'down-after-milliseconds is 20 s or more; the default is 30 s, that of images of bitnami 60 s.',
   costs: 'Nobody can write for that time, and a second or two more.',
-  mend: 'sentinel down-after-milliseconds <master> 5000',
+  fix: 'sentinel down-after-milliseconds <master> 5000',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) => {
     // A rejected down-after-milliseconds line may have been meant to set another value.

@@ -36,7 +36,7 @@ export const tlsOneSided: PlayedRule = {
   severity: 'error',
   when: 'Of a master and those who call it, one side speaks TLS, and the other does not.',
   costs: 'Sentinels take a healthy master for dead and promote nobody; replicas get no data.',
-  mend: 'tls-replication yes, with certificates, on all servers and Sentinels.',
+  fix: 'tls-replication yes, with certificates, on all servers and Sentinels.',
   source: 'instanceLinkNegotiateTLS',
   find: ({ groups }) =>
     groups.flatMap((group) => {

@@ -6,7 +6,7 @@ export const versionNotPinned: UnplayedRule = {
   severity: 'note',
   when: 'The image of a node has no version.',
   costs: 'The next pull may bring another major version, on one node only.',
-  mend: 'A version in the tag, at least the minor one: redis:7.2.',
+  fix: 'A version in the tag, at least the minor one: redis:7.2.',
   source: 'latest and alpine name the newest image',
   unplayed: 'outside-of-redis',
   find: ({ compose }) => {
@@ -16,7 +16,7 @@ export const versionNotPinned: UnplayedRule = {
     );
     const [first] = unpinned;
     if (first === undefined) return [];
-    const { service } = first.place;
+    const { service } = first.instance;
     const at = child(service.yaml, 'image')?.at ?? service.at;
     return [
       {

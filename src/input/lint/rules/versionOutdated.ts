@@ -7,13 +7,13 @@ export const versionOutdated: UnplayedRule = {
   severity: 'warning',
   when: 'Redis before 6.2; or an image of bitnami with a version, which Docker Hub no longer has.',
   costs: 'No security fixes; or a new machine cannot pull the image.',
-  mend: 'A current official image.',
+  fix: 'A current official image.',
   source: "Redis release notes; bitnami's announcement of August 2025",
   unplayed: 'outside-of-redis',
   find: ({ compose }) => {
-    for (const { image, place } of compose?.origins.values() ?? []) {
+    for (const { image, instance } of compose?.origins.values() ?? []) {
       if (image.server === null) continue;
-      const at = child(place.service.yaml, 'image')?.at ?? place.service.at;
+      const at = child(instance.service.yaml, 'image')?.at ?? instance.service.at;
       const isGone = /^(?:docker\.io\/)?bitnami\//.test(image.name) && image.server.version.length > 0;
       if (isGone)
         return [{ at, message: `Docker Hub no longer has ${image.name}: a new machine cannot pull it.` }];

@@ -88,7 +88,7 @@ function scenarioReport(
   results: readonly Watched[],
   paint: Paint,
 ): Report {
-  const alerts = tallied(results.flatMap(({ fired, again }) => [fired, ...again]));
+  const alerts = tallied(results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]));
   const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
   const { unjudged } = book;
   const text = json
@@ -139,7 +139,7 @@ export async function alertsCommand(
   const faults = isDeployment ? faultsFor(request, prepared, forSec) : [];
   const job: Plays = {
     runs: runsFor(prepared, faults, installation, forSec),
-    ...{ installation, groups: book.groups, seed, looks: isDeployment ? 1 : EVALUATIONS_PER_RUN },
+    ...{ installation, groups: book.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
   };
   if (metrics !== undefined) writeMetrics(metrics, job, faults);
   const tasks = { seed: 0, runs: runs * job.runs.length };

@@ -25,7 +25,7 @@ import { type Output, printComplaint, printDiagnostics, printText } from '../pri
 import { EXIT_FAILED, EXIT_HELD } from './runCommand.ts';
 
 interface LintResult {
-  readonly site: LintContext;
+  readonly context: LintContext;
   readonly found: Found;
 }
 
@@ -42,7 +42,7 @@ function lint(request: CheckRequest, output: Output): LintResult {
   // Text output lists notes by name only, except on GitHub, where annotations need their details.
   const areNotesCollapsed = request.format === 'text' && request.notes !== true && !isOnGitHub();
   return {
-    site: context,
+    context,
     found: findingsOf(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
   };
 }
@@ -51,17 +51,17 @@ function folderOf({ draft }: LintContext): string {
   return pathKind(draft.file) === 'folder' ? draft.file : dirname(draft.file);
 }
 
-function print({ site, found }: LintResult, request: CheckRequest, output: Output): void {
+function print({ context, found }: LintResult, request: CheckRequest, output: Output): void {
   const { findings } = found;
   const { target, format } = request;
-  if (format === 'json') printText(output, checkJson(target, folderOf(site), findings));
+  if (format === 'json') printText(output, checkJson(target, folderOf(context), findings));
   else if (format === 'sarif') printText(output, checkSarif(findings));
   else if (format === 'junit') printText(output, checkJunit(target, findings));
   else if (format === 'github') for (const line of checkAnnotations(findings)) printText(output, line);
   else {
     const textOptions = {
-      name: basename(resolve(folderOf(site))),
-      tellsNotes: request.notes === true,
+      name: basename(resolve(folderOf(context))),
+      showsNotes: request.notes === true,
       fixable: request.fix ? 0 : findings.filter((finding) => mended([finding]).length > 0).length,
       target: [target, ...readingWords(request)].map(quoted).join(' '),
     };
@@ -126,7 +126,7 @@ function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortS
     if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
     try {
       const result = lint(request, output);
-      const { draft, compose } = result.site;
+      const { draft, compose } = result.context;
       const lines = [...draft.redis, ...draft.sentinels].flatMap(({ places }) => [...places.values()]);
       files = [draft.file, ...(compose?.files ?? []), ...lines.map(({ at }) => at.file)];
       print(result, request, output);

@@ -25,7 +25,7 @@ export async function compareCommand(
   const { documents, warnings } = readRecordings(request.recordings, scenario);
   const observer = new Observer(scenario);
   const servers = new Set(scenario.deployment.redis.map(({ name }) => name));
-  const recorded = documents.map((document) => observer.observe(document));
+  const recorded = documents.map((document) => observer.normalize(document));
   const coverage = coverageOf(recorded, servers);
   const work = { name: 'compare', data: prepared, perform: observed };
   const simulated: Observed[] = [];
@@ -49,5 +49,5 @@ export async function compareCommand(
 /** Returns a function that simulates one seed and extracts the measures to compare. */
 export function observed(prepared: PreparedRun): (seed: number) => Observed {
   const observer = new Observer(prepared.scenario);
-  return (seed) => observer.observe(comparedDocument.parse(simulate(prepared, seed).document));
+  return (seed) => observer.normalize(comparedDocument.parse(simulate(prepared, seed).document));
 }

@@ -40,9 +40,9 @@ function questionOf(request: ExploreRequest): Question {
   const fromFile = targets.length === 1 ? readStudyFile(targets[0]!) : null;
   const base: Question = fromFile ?? {
     question: null,
-    places: targets.map((path) => ({ path, reading: { file, set, hosts, change } })),
+    sources: targets.map((path) => ({ path, reading: { file, set, hosts, change } })),
     dimensions: [],
-    named: [],
+    namedVariants: [],
     faults: null,
     require: [],
     application: null,

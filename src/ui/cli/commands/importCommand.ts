@@ -18,7 +18,7 @@ export function importCommand(request: ImportRequest, output: Output): number {
   const nameEntries = request.names === undefined ? [] : readNamesFile(request.names);
   const files = readLogFiles(request.logs);
   const imported = importLogs(files, {
-    given: new Map([...nameEntries.map(({ key, name }) => [key, name] as const), ...(request.name ?? [])]),
+    userNames: new Map([...nameEntries.map(({ key, name }) => [key, name] as const), ...(request.name ?? [])]),
     zoneMin: request.zone ?? null,
     offsetsMs: request.offset ?? new Map(),
     window: (zoneMin) => timeWindowOf(request, zoneMin),
@@ -30,7 +30,7 @@ export function importCommand(request: ImportRequest, output: Output): number {
   else printText(output, summaryText(imported, outputHintLines(request)));
   printDiagnostics(output, [...unusedNameWarnings(imported, request, nameEntries), ...imported.warnings]);
   if (request.verbose) {
-    for (const { at, text: line } of imported.strange)
+    for (const { at, text: line } of imported.unrecognised)
       printComplaint(output, `${at.file}:${at.line}: ${line}`);
   }
   return 0;
@@ -68,7 +68,7 @@ function unusedNameWarnings(
       message: 'nothing in the logs is called so',
       found: key,
       expected: 'an address, host, id or log',
-      hint: suggestion(key, names.nameable),
+      hint: suggestion(key, names.validKeys),
     };
   });
 }

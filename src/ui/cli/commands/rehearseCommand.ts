@@ -30,10 +30,10 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
     ...(hosts === undefined ? {} : { hosts }),
   };
   const htmlFile = openFile('--html', request.html);
-  const rehearsal = await rehearseInThread({ file, deployment, reading: options, seed, given });
+  const rehearsal = await rehearseInThread({ file, deployment, loadOptions: options, seed, scriptArgs: given });
   if (htmlFile !== null) writeFileSync(htmlFile, rehearsedPage(rehearsal));
   if (json) printText(output, rehearsedJson(rehearsal));
   else if (md) printText(output, rehearsedMarkdown(rehearsal));
   else printText(output, rehearsedText(rehearsal, quiet, createPaint(output.colour)));
-  return rehearsal.blocks.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
+  return rehearsal.steps.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
 }

@@ -58,7 +58,7 @@ export async function runCommand(
   try {
     outcome =
       request.runs === 1
-        ? { status: runOnce(request, prepared, output, file), named: new Map([[request.seed, '']]) }
+        ? { status: runOnce(request, prepared, output, file), notableSeeds: new Map([[request.seed, '']]) }
         : await runMany(request, prepared, worker, output, file, interrupted);
   } finally {
     if (file !== null) closeSync(file);
@@ -66,7 +66,7 @@ export async function runCommand(
   }
   if (request.lab) {
     const { showSeeds } = await import('../foundExhibits.ts');
-    await showSeeds(prepared, outcome.named, labFolder, output, interrupted);
+    await showSeeds(prepared, outcome.notableSeeds, labFolder, output, interrupted);
   }
   return outcome.status;
 }
@@ -76,7 +76,7 @@ interface RunOutcome {
   /**
    * The seeds that the output mentions, each with its description. The description is empty for a single run.
    */
-  readonly named: ReadonlyMap<number, string>;
+  readonly notableSeeds: ReadonlyMap<number, string>;
 }
 
 /** Returns a shell command that reproduces one run. */
@@ -198,10 +198,10 @@ async function runMany(
   else printSummary(request, prepared, output, runs, speed);
   if (interrupted.aborted) {
     printComplaint(output, `interrupted after ${runs.length} of ${request.runs} runs`);
-    return { status: EXIT_INTERRUPTED, named: new Map() };
+    return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
   }
   const status = runs.some((run) => run.failed.length > 0) ? EXIT_FAILED : EXIT_HELD;
-  return { status, named: namedSeeds(runs) };
+  return { status, notableSeeds: namedSeeds(runs) };
 }
 
 function printSummary(

@@ -37,7 +37,7 @@ export async function shellCommand(
     open: () => openHost(prepared, seed),
     seed,
     paint: createPaint(output.colour),
-    saved: (host, file) => saveSession(host, prepared, file, seed),
+    save: (host, file) => saveSession(host, prepared, file, seed),
     commands: OWN_COMMANDS,
     ...(drill === null ? {} : { drill }),
   });
@@ -59,14 +59,14 @@ export async function shellCommand(
       .join(' ');
     await printPiece(
       output,
-      `\n${drill.account(session)}${'again'.padEnd(LABEL_WIDTH)}${reproduceCommand}\n`,
+      `\n${drill.debrief(session)}${'again'.padEnd(LABEL_WIDTH)}${reproduceCommand}\n`,
     );
   }
   return 0;
 }
 
 function greeting({ host }: Session, isDrill: boolean): string {
-  const { name, redis, sentinels } = host.site.deployment;
+  const { name, redis, sentinels } = host.runtime.deployment;
   const heading = `${name}: ${count(redis.length, 'server')} and ${count(sentinels.length, 'Sentinel')}, simulated`;
   const instructions = isDrill
     ? 'Something is wrong. Find it and mend it: the clock runs while you think. exit gives up.'
@@ -96,9 +96,9 @@ async function runInteractive(
   });
   showPrompt();
   for await (const line of lines) {
-    if (drill !== null) session.pass(Math.round((performance.now() - promptedAtMs) * 1000));
+    if (drill !== null) session.advance(Math.round((performance.now() - promptedAtMs) * 1000));
     await printPiece(output, await session.enter(line));
-    if (session.isOver || drill?.isOver(session) === true) return;
+    if (session.hasExited || drill?.isResolved(session) === true) return;
     showPrompt();
   }
   output.out.write('\n');
@@ -114,18 +114,18 @@ async function runPiped(
   for await (const line of lines) {
     await printPiece(output, `${session.prompt}${line}\n`);
     await printPiece(output, await session.enter(line));
-    if (session.isOver || drill?.isOver(session) === true) return;
+    if (session.hasExited || drill?.isResolved(session) === true) return;
   }
 }
 
-function saveSession({ site }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
-  const { play } = site;
+function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
+  const { simulation } = runtime;
   const { path, isDeployment, reading } = prepared;
   const origin: Origin = isDeployment
     ? { kind: 'deployment', path, ...(reading === undefined ? {} : { reading }) }
     : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
   const reproduceCommand = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(quoted).join(' ');
-  const scenario = { ...play.prepared.scenario, durationUs: Math.ceil(play.nowUs) };
+  const scenario = { ...simulation.prepared.scenario, durationUs: Math.ceil(simulation.nowUs) };
   const about = 'typed by hand in sentinelsim shell';
   const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
     name: prepared.scenario.name,

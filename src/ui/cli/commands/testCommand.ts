@@ -57,7 +57,7 @@ export async function testCommand(
       timeMs,
       processes,
       worker,
-      judgeLaws,
+      evaluateProperties: judgeLaws,
       progress: request.quiet ? () => {} : progress.update,
     };
     const result = await search(plan, extent, interrupted).finally(progress.clear);

@@ -21,12 +21,12 @@ export async function workerCommand(
     worker,
     processes,
     stop: interrupted.signal,
-    ready: () =>
+    onReady: () =>
       printText(
         output,
         `sentinelsim ${VERSION} plays for ${address.text} in ${count(processes, 'process', 'processes')}`,
       ),
-    tell: complainOnce(output),
+    log: complainOnce(output),
   });
   printText(output, `${count(runs, 'run')} played`);
   return EXIT_HELD;

@@ -82,15 +82,15 @@ export function Lanes(): JSX.Element {
     };
   }, []);
   const isCrowded = useComputed(
-    () => Object.keys(showing.value?.film.sentinels ?? {}).length > MAX_FULL_HEIGHT_SENTINELS,
+    () => Object.keys(showing.value?.trace.sentinels ?? {}).length > MAX_FULL_HEIGHT_SENTINELS,
   );
   const axis = useComputed(() =>
     axisOf(width.value, view.value, isStretched.value, innerWidth <= 800, isCrowded.value),
   );
-  const master = useComputed(() => (showing.value === null ? '' : subjectAt(showing.value.film, now.value)));
+  const master = useComputed(() => (showing.value === null ? '' : subjectAt(showing.value.trace, now.value)));
   const lanes = useComputed(() => {
     if (showing.value === null) return [];
-    if (isTold.value) return toldLanes(showing.value.film.document, startAt.value);
+    if (isTold.value) return toldLanes(showing.value.trace.document, startAt.value);
     const isChanged = altered.value !== null && showing.value === altered.value;
     const all = lanesOf(showing.value, isChanged ? original.value : null, master.value, startAt.value);
     if (isLarge.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
@@ -333,7 +333,7 @@ function Tag({ x, y, text }: { readonly x: number; readonly y: number; readonly 
  */
 function ActionMarkers({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
   const [from, to] = view.value;
-  const marks = marksOf(showing.value!.film.document)
+  const marks = marksOf(showing.value!.trace.document)
     .filter(({ t }) => t >= from && t <= to)
     .map(({ t, text }) => ({ t, text: called.value(text) }));
   let nextFreeX = 0;

@@ -36,11 +36,11 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
     const context = element.getContext('2d')!;
     context.setTransform(scale * pixelRatio, 0, 0, scale * pixelRatio, 0, 0);
     let animator: Messenger | null = null;
-    let trace = showing.peek()?.film;
+    let trace = showing.peek()?.trace;
     let colours: Palette | null = null;
     let dark: boolean | null = null;
     return effect(() => {
-      const next = showing.value?.film;
+      const next = showing.value?.trace;
       if (next === undefined) return;
       if (animator === null || next !== trace) {
         trace = next;
@@ -52,7 +52,7 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
       }
       // Subscribe to the speed: the same instant is drawn differently at another speed.
       pace.value;
-      draw(context, animator.picture(now.value), colours, layout);
+      draw(context, animator.frameAt(now.value), colours, layout);
     });
   }, [layout]);
   return <canvas ref={canvas} />;
@@ -60,21 +60,21 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
 
 function draw(
   context: CanvasRenderingContext2D,
-  { dots, ways }: MessagePicture,
+  { dots, routes }: MessagePicture,
   colours: Palette,
-  { width, height, isTight }: Layout,
+  { width, height, isCompact }: Layout,
 ): void {
   context.clearRect(0, 0, width, height);
   context.lineWidth = 1;
   context.strokeStyle = colours.muted;
-  for (const [{ from, bend, to }, weight] of ways) {
+  for (const [{ from, bend, to }, weight] of routes) {
     context.globalAlpha = weight;
     context.beginPath();
     context.moveTo(...from);
     context.quadraticCurveTo(...bend, ...to);
     context.stroke();
   }
-  context.font = `600 ${isTight ? 11 : 13}px Inter, system-ui, sans-serif`;
+  context.font = `600 ${isCompact ? 11 : 13}px Inter, system-ui, sans-serif`;
   context.textAlign = 'center';
   context.lineJoin = 'round';
   for (const { x, y, radius, hue, isHollow, opacity, text } of dots) {

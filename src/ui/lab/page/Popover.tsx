@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 interface PopoverState {
-  readonly beside: Element;
+  readonly anchor: Element;
   readonly title: string;
   content(): ComponentChildren;
 }
@@ -12,11 +12,11 @@ interface PopoverState {
 export const opened = signal<PopoverState | null>(null);
 
 export function open(anchor: Element, title: string, content: () => ComponentChildren): void {
-  opened.value = { beside: anchor, title, content };
+  opened.value = { anchor, title, content };
 }
 
 export function close(): void {
-  const anchor = opened.value?.beside;
+  const anchor = opened.value?.anchor;
   opened.value = null;
   if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
 }
@@ -29,7 +29,7 @@ export function Popover(): JSX.Element | null {
   useLayoutEffect(() => {
     const element = container.current;
     if (element === null || value === null) return;
-    const { left, top, bottom } = value.beside.getBoundingClientRect();
+    const { left, top, bottom } = value.anchor.getBoundingClientRect();
     // Reset the position before measuring: at its old position the viewport edge may have squeezed it.
     element.style.left = '0';
     const { offsetWidth: width, offsetHeight: height } = element;
@@ -69,7 +69,7 @@ export function Popover(): JSX.Element | null {
     >
       {/* The Orca screen reader does not announce focus that moves out of an SVG, so the title is an alert. */}
       <h3>
-        <span role={value.beside instanceof SVGElement ? 'alert' : undefined}>{value.title}</span>
+        <span role={value.anchor instanceof SVGElement ? 'alert' : undefined}>{value.title}</span>
       </h3>
       {value.content()}
     </div>
@@ -81,14 +81,14 @@ interface MenuItemProps {
   readonly note?: string;
   readonly isChosen?: boolean;
   readonly mark?: string;
-  pick(): void;
+  onSelect(): void;
 }
 
 /** A menu item. Selecting it closes the popover, then calls `onSelect`. */
-export function Item({ label, note = '', isChosen, mark = '', pick }: MenuItemProps): JSX.Element {
+export function Item({ label, note = '', isChosen, mark = '', onSelect }: MenuItemProps): JSX.Element {
   const onClick = () => {
     close();
-    pick();
+    onSelect();
   };
   return (
     <button type="button" aria-current={isChosen || undefined} onClick={onClick}>

@@ -24,7 +24,7 @@ function eventsByNode(events: readonly RunEvent[]): Map<string, Track<RunEvent>>
 }
 
 export function Records(): JSX.Element {
-  const tracks = useComputed(() => eventsByNode(showing.value?.film.document.events ?? []));
+  const tracks = useComputed(() => eventsByNode(showing.value?.trace.document.events ?? []));
   return (
     <main class="records" aria-label="What each node wrote down last">
       {[...tracks.value].map(([node, track]) => (

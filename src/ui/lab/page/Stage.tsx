@@ -65,7 +65,7 @@ const TONE_COLOURS: Readonly<Record<Tone, string>> = {
 
 /** Draws a line from each master to every replica that currently receives its replication stream. */
 function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
-  const { servers } = showing.value!.film;
+  const { servers } = showing.value!.trace;
   const links = Object.entries(servers).flatMap(([name, track]) => {
     const { snapshot } = shotAt(track, now.value);
     const { master } = snapshot;
@@ -84,7 +84,7 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
 
 /** Groups the currently isolated nodes by the x coordinate of their column. */
 function isolatedByColumn(layout: Layout): Map<number, Place[]> {
-  const { film: trace } = showing.value!;
+  const { trace } = showing.value!;
   const columns = new Map<number, Place[]>();
   for (const place of layout.places.values()) {
     const track = trace.servers[place.name] ?? trace.clients[place.name] ?? firstMonitorTrack(place.name);
@@ -96,9 +96,9 @@ function isolatedByColumn(layout: Layout): Map<number, Place[]> {
   return columns;
 }
 
-const marginOf = ({ isTight }: Layout) => (isTight ? 12 : 16);
+const marginOf = ({ isCompact }: Layout) => (isCompact ? 12 : 16);
 const widestOf = (places: readonly Place[], layout: Layout) =>
-  Math.max(...places.map(({ reach }) => reach)) + marginOf(layout);
+  Math.max(...places.map(({ radius }) => radius)) + marginOf(layout);
 
 function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element {
   const margin = marginOf(layout);
@@ -107,10 +107,10 @@ function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element
       {[...isolatedByColumn(layout).values()].map((places) => {
         const widest = widestOf(places, layout);
         const top =
-          Math.min(...places.map(({ y, reach, kind }) => y - (kind === 'client' ? 16 : reach))) - margin;
-        const labelHeight = layout.isTight ? 30 : 0;
+          Math.min(...places.map(({ y, radius, kind }) => y - (kind === 'client' ? 16 : radius))) - margin;
+        const labelHeight = layout.isCompact ? 30 : 0;
         const bottom =
-          Math.max(...places.map(({ y, reach, kind }) => y + (kind === 'client' ? 16 : reach))) +
+          Math.max(...places.map(({ y, radius, kind }) => y + (kind === 'client' ? 16 : radius))) +
           margin +
           labelHeight;
         const { x } = places[0]!;
@@ -130,7 +130,7 @@ function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element
 }
 
 function firstMonitorTrack(name: string) {
-  return Object.values(showing.value!.film.sentinels[name] ?? {})[0]?.track;
+  return Object.values(showing.value!.trace.sentinels[name] ?? {})[0]?.track;
 }
 
 interface NodeProps {
@@ -139,8 +139,8 @@ interface NodeProps {
 }
 
 function Node({ place, layout }: NodeProps): JSX.Element {
-  const { name, kind, x, y, reach } = place;
-  const { film: trace } = showing.value!;
+  const { name, kind, x, y, radius } = place;
+  const { trace } = showing.value!;
   const master = subjectAt(trace, now.value);
   const shape =
     kind === 'sentinel' ? (
@@ -181,7 +181,7 @@ function Node({ place, layout }: NodeProps): JSX.Element {
       onClick={openMenu}
       onKeyDown={onKeyDown}
     >
-      <circle class="focus" r={kind === 'client' ? 0 : reach + 8} />
+      <circle class="focus" r={kind === 'client' ? 0 : radius + 8} />
       {shape}
       <NodeLabels place={place} viewModel={shortened} layout={layout} />
     </g>
@@ -195,16 +195,16 @@ const CHAR_WIDTH = 7.3;
 export const fits = (name: string) => name.length <= 3;
 
 function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewModel: Sight }): JSX.Element {
-  const { kind, reach } = place;
+  const { kind, radius } = place;
   const name = called.value(place.name);
   const { head, detail, brief, tone } = viewModel;
   const isNamed = kind === 'client' || (kind === 'server' && fits(name));
-  if (layout.isTight) {
-    const below = kind === 'client' ? 32 : reach + 18;
+  if (layout.isCompact) {
+    const below = kind === 'client' ? 32 : radius + 18;
     // In the compact layout a label must fit the column width.
-    const isFitting = (text: string) => text.length * layout.fontSize * 0.56 < layout.every - 6;
+    const isFitting = (text: string) => text.length * layout.fontSize * 0.56 < layout.columnWidth - 6;
     // If a name such as `redis-12` does not fit, its last part is enough to identify the node.
-    const shown = isFitting(name) || layout.every > 60 ? name : name.slice(name.lastIndexOf('-') + 1);
+    const shown = isFitting(name) || layout.columnWidth > 60 ? name : name.slice(name.lastIndexOf('-') + 1);
     return (
       <g class="words tight" text-anchor="middle" font-size={layout.fontSize}>
         {!isNamed && <text y={below}>{shown}</text>}
@@ -220,9 +220,9 @@ function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewMod
   }
   const isolated = isolatedByColumn(layout).get(place.x);
   const isIsolated = isolated?.includes(place) ?? false;
-  const labelX = isIsolated ? widestOf(isolated!, layout) + 12 : reach + (kind === 'client' ? 14 : 18);
+  const labelX = isIsolated ? widestOf(isolated!, layout) + 12 : radius + (kind === 'client' ? 14 : 18);
   // Labels in the last column may extend to the edge of the diagram.
-  const next = place.x + layout.every + reach > layout.width ? layout.width : place.x + layout.every - reach;
+  const next = place.x + layout.columnWidth + radius > layout.width ? layout.width : place.x + layout.columnWidth - radius;
   const availableWidth = next - place.x - labelX;
   const textOrShorter = (text: string, shorter: string) =>
     text.length * CHAR_WIDTH > availableWidth - 10 ? shorter : text;
@@ -251,14 +251,14 @@ function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewMod
   );
 }
 
-function ServerShape({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
-  const { shape, tone } = serverSight(showing.value!.film, name, now.value);
+function ServerShape({ place: { name, radius } }: { readonly place: Place }): JSX.Element {
+  const { shape, tone } = serverSight(showing.value!.trace, name, now.value);
   const hue = tone === 'bad' ? 'bad' : 'good';
   const isMaster = shape === 'takes writes' || shape === 'refuses';
   return (
     <>
       <circle
-        r={reach}
+        r={radius}
         fill={shape === 'takes writes' ? `var(--${hue})` : 'var(--bg)'}
         stroke={shape === 'dead' ? 'var(--muted)' : isMaster ? `var(--${hue})` : 'var(--ink)'}
         stroke-width={isMaster ? 4 : 2}
@@ -281,24 +281,24 @@ function ServerShape({ place: { name, reach } }: { readonly place: Place }): JSX
 
 /** Draws a Sentinel as an eye that looks at the node it reports as master. The ring fills while no reply arrives. */
 function SentinelShape({ place, layout, master }: NodeProps & { readonly master: string }): JSX.Element {
-  const { name, reach, x, y } = place;
-  const { isUp, isLeading, silence, host } = sentinelSight(showing.value!.film, name, master, now.value);
+  const { name, radius, x, y } = place;
+  const { isUp, isLeading, silence, host } = sentinelSight(showing.value!.trace, name, master, now.value);
   const target = layout.places.get(host);
   const distance = target === undefined ? 1 : Math.hypot(target.x - x, target.y - y);
-  const pupilShift = target === undefined ? 0 : (reach - (layout.isTight ? 11 : 13)) / distance;
+  const pupilShift = target === undefined ? 0 : (radius - (layout.isCompact ? 11 : 13)) / distance;
   return (
     <>
       <circle
-        r={reach}
+        r={radius}
         fill="var(--bg)"
         stroke={isUp ? 'var(--line)' : 'var(--muted)'}
         stroke-width={isUp ? 5 : 2}
         stroke-dasharray={isUp ? 'none' : '3 5'}
       />
-      {isLeading && <circle r={reach + 7} fill="none" stroke="var(--ink)" stroke-width={2} />}
+      {isLeading && <circle r={radius + 7} fill="none" stroke="var(--ink)" stroke-width={2} />}
       {silence > 0 && (
         <circle
-          r={reach}
+          r={radius}
           fill="none"
           stroke="var(--bad)"
           stroke-width={5}
@@ -309,7 +309,7 @@ function SentinelShape({ place, layout, master }: NodeProps & { readonly master:
       )}
       {isUp && (
         <circle
-          r={layout.isTight ? 6 : 7}
+          r={layout.isCompact ? 6 : 7}
           fill="var(--ink)"
           cx={target === undefined ? 0 : (target.x - x) * pupilShift}
           cy={target === undefined ? 0 : (target.y - y) * pupilShift}
@@ -319,14 +319,14 @@ function SentinelShape({ place, layout, master }: NodeProps & { readonly master:
   );
 }
 
-function ClientShape({ place: { name, reach } }: { readonly place: Place }): JSX.Element {
-  const { tone } = clientSight(showing.value!.film, name, now.value);
+function ClientShape({ place: { name, radius } }: { readonly place: Place }): JSX.Element {
+  const { tone } = clientSight(showing.value!.trace, name, now.value);
   return (
     <>
       <rect
-        x={-reach}
+        x={-radius}
         y={-15}
-        width={2 * reach}
+        width={2 * radius}
         height={30}
         rx={6}
         fill="var(--bg)"

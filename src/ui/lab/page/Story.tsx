@@ -16,7 +16,7 @@ const HEALTHY_TEXT =
   'Every master takes writes, every replica copies its master, and every Sentinel hears from every master.';
 
 /** Descriptions of the unhealthy nodes, shown before the first step. */
-const problems = computed(() => (showing.value === null ? [] : unwellAt(showing.value.film, now.value)));
+const problems = computed(() => (showing.value === null ? [] : unwellAt(showing.value.trace, now.value)));
 const healthHeadline = computed(() => (problems.value.length === 0 ? 'All is well' : 'Not all is well'));
 const isPhone = () => innerWidth <= 800;
 /** Capitalizes a leading plain word, but not a node name such as `redis-1` or `r1`. */
@@ -131,11 +131,11 @@ function SentenceView({
 
 /** Shown after the last step: remarks on the outcome and on the settings that would change it. */
 function ClosingRemarks(): JSX.Element {
-  const { remarks, film } = showing.value!;
+  const { remarks, trace } = showing.value!;
   return (
     <div class="next">
       <p>
-        Nothing more {isTold.value ? 'is told' : 'happens'} until {roughly(film.document.durationMs)}.
+        Nothing more {isTold.value ? 'is told' : 'happens'} until {roughly(trace.document.durationMs)}.
       </p>
       {remarks.map((remark) => (
         <p key={remark}>{capitalize(called.value(remark))}.</p>

@@ -23,7 +23,7 @@ const clamp = (value: number, min: number, max: number) => Math.min(max, Math.ma
 
 /** A piecewise linear mapping between run time (`runMs`) and screen time (`seconds`). */
 interface TimeMapping {
-  readonly moments: readonly number[];
+  readonly runMs: readonly number[];
   readonly seconds: readonly number[];
 }
 
@@ -42,7 +42,7 @@ const autoMapping = computed((): TimeMapping => {
     const gap = runMs[i]! - runMs[i - 1]!;
     seconds.push(seconds[i - 1]! + (gap < 40 ? 1.5 : gap < 1500 ? 2 : Math.min(5.2, 2 + gap / 1500)));
   }
-  return { moments: runMs, seconds };
+  return { runMs, seconds };
 });
 
 function interpolate(from: readonly number[], to: readonly number[], value: number): number {
@@ -61,8 +61,8 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
  * Converts run time to screen time at automatic speed, whatever speed is selected. Also used for the
  * stretched axis.
  */
-export const byEvents = (t: number) => interpolate(autoMapping.value.moments, autoMapping.value.seconds, t);
-export const fromEvents = (s: number) => interpolate(autoMapping.value.seconds, autoMapping.value.moments, s);
+export const byEvents = (t: number) => interpolate(autoMapping.value.runMs, autoMapping.value.seconds, t);
+export const fromEvents = (s: number) => interpolate(autoMapping.value.seconds, autoMapping.value.runMs, s);
 
 /** Convert between run time and screen time at the selected speed. */
 export const toScreen = (t: number) => (pace.value === 'auto' ? byEvents(t) : t / 1000 / pace.value);
@@ -78,7 +78,7 @@ const withShortNames = ({ t, sentences }: Beat): Beat => {
   }));
   return { t, sentences: [first!, ...others] };
 };
-export const beats = computed((): readonly Beat[] => (showing.value?.beats ?? []).map(withShortNames));
+export const beats = computed((): readonly Beat[] => (showing.value?.narration ?? []).map(withShortNames));
 /** Index of the latest narration step reached; -1 before the first. */
 export const beatIndex = computed(() => beats.value.findLastIndex(({ t }) => t <= now.value + 0.02));
 

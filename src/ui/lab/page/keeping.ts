@@ -53,7 +53,7 @@ export async function saveScenario(): Promise<void> {
 
 /** Downloads the run result, as `sentinelsim run --json` prints it. */
 export function saveDocument(): void {
-  const { document: run } = showing.value!.film;
+  const { document: run } = showing.value!.trace;
   const simulated = shownRun.value;
   const text = simulated === null ? JSON.stringify(run) : documentText(run, plainText(simulated));
   download(`${text}\n`, 'application/json', `${run.scenario}.json`);

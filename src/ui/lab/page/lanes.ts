@@ -49,7 +49,7 @@ export function marksOf({ actions }: Pick<Trace['document'], 'actions'>): Mark[]
 function markerText(action: RunAction): string {
   const args = action.args.flat().map(String);
   if (action.do === 'command') return args.join(' ');
-  const [happens] = (meaningOf(action)?.happens ?? action.do).split(/[:,]/);
+  const [happens] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
   return `${list(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
 }
 
@@ -173,8 +173,8 @@ export function writesLanes(
 }
 
 export function lanesOf(runView: Showing, original: Showing | null, master: string, startAt: number): Lane[] {
-  const { film: trace } = runView;
-  const originalDocument = original?.film.document ?? { clients: [], durationMs: 0 };
+  const { trace } = runView;
+  const originalDocument = original?.trace.document ?? { clients: [], durationMs: 0 };
   const phases = phaseSpans(runView);
   return [
     ...masterLanes(trace),

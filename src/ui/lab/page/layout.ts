@@ -13,7 +13,7 @@ export interface Place {
   readonly x: number;
   readonly y: number;
   /** The radius of a server or Sentinel, or half the width of a client's box. */
-  readonly reach: number;
+  readonly radius: number;
 }
 
 export interface Layout {
@@ -24,9 +24,9 @@ export interface Layout {
   /**
    * Whether the columns are too narrow for labels beside the nodes. Short labels are then drawn below them.
    */
-  readonly isTight: boolean;
+  readonly isCompact: boolean;
   /** Distance between two columns. */
-  readonly every: number;
+  readonly columnWidth: number;
   /** Font size of labels in the compact layout, in SVG units. */
   readonly fontSize: number;
   readonly places: ReadonlyMap<string, Place>;
@@ -65,7 +65,7 @@ export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scale
   const places = new Map<string, Place>();
   const add = (names: readonly string[], kind: NodeKind, y: number, reach: number) => {
     names.forEach((name, column) => {
-      places.set(name, { name, kind, x: first + column * columnWidth, y, reach });
+      places.set(name, { name, kind, x: first + column * columnWidth, y, radius: reach });
     });
   };
   add(sentinels, 'sentinel', rows[0]!, sentinelRadius);
@@ -82,14 +82,14 @@ export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scale
     const reach = name.length * (isTight ? 4 : 4.5) + (isTight ? 10 : 16);
     const y = rows[2]! - (isTight ? 16 : 0);
     const x = isCrowded ? (width * (index + 1)) / (clients.length + 1) : first + column * columnWidth;
-    places.set(name, { name, kind: 'client', x, y, reach });
+    places.set(name, { name, kind: 'client', x, y, radius: reach });
   }
   return {
     width,
     height,
     scale,
-    isTight,
-    every: columnWidth,
+    isCompact: isTight,
+    columnWidth,
     fontSize: clamp(columnWidth / 10, 11.5, 15),
     places,
   };
@@ -110,20 +110,20 @@ export interface Way {
   readonly to: Point;
 }
 
-const edgeOf = ({ kind, reach }: Place) => (kind === 'client' ? 20 : reach + (kind === 'server' ? 4 : 5));
+const edgeOf = ({ kind, radius }: Place) => (kind === 'client' ? 20 : radius + (kind === 'server' ? 4 : 5));
 
 /** Nodes in the same row are connected by an arc above the row, all others by a straight line. */
-export function wayBetween(a: Place, b: Place, { isTight }: Layout): Way {
+export function wayBetween(a: Place, b: Place, { isCompact }: Layout): Way {
   const [radiusA, radiusB] = [edgeOf(a), edgeOf(b)];
   if (a.kind === b.kind && a.y === b.y) {
     const distance = Math.abs(b.x - a.x);
     const side = Math.sign(b.x - a.x);
-    const isFar = distance > (isTight ? 170 : 400);
+    const isFar = distance > (isCompact ? 170 : 400);
     const [out, up] = isFar ? [0.25, 0.97] : [0.72, 0.69];
-    const rise = Math.min(isTight ? 62 : 84, distance * 0.115 + radiusA + 10);
+    const rise = Math.min(isCompact ? 62 : 84, distance * 0.115 + radiusA + 10);
     return {
       from: [a.x + side * radiusA * out, a.y - radiusA * up],
-      bend: [(a.x + b.x) / 2, a.y - rise - (isTight && isFar ? 8 : 0)],
+      bend: [(a.x + b.x) / 2, a.y - rise - (isCompact && isFar ? 8 : 0)],
       to: [b.x - side * radiusB * out, b.y - radiusB * up],
     };
   }

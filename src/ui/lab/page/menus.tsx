@@ -32,7 +32,7 @@ export function openDialMenu(name: DialName, anchor: Element): void {
         label={text(choice)}
         note={choice === DIALS[name].read(originalScenario) ? 'as it was' : ''}
         isChosen={choice === value}
-        pick={() => void change({ kind: 'value', dial: name, value: choice })}
+        onSelect={() => void change({ kind: 'value', dial: name, value: choice })}
       />
     )),
   );
@@ -46,7 +46,7 @@ export function openList(anchor: Element): void {
         mark={String(index + 1)}
         label={title}
         isChosen={title === exhibit.value?.title}
-        pick={() => void showExhibit(file)}
+        onSelect={() => void showExhibit(file)}
       />
     )),
   );
@@ -112,18 +112,18 @@ function ExportMenu(): JSX.Element {
         <Item
           label="The same with other luck"
           note={`seed ${seed.value + 1}`}
-          pick={() => void otherLuck(seed.value + 1)}
+          onSelect={() => void otherLuck(seed.value + 1)}
         />
       )}
-      <Item label="Copy a link to it" note="holds everything" pick={() => void linkToThis()} />
-      <Item label="Open your own files" note="read here, never sent" pick={chooseFiles} />
+      <Item label="Copy a link to it" note="holds everything" onSelect={() => void linkToThis()} />
+      <Item label="Open your own files" note="read here, never sent" onSelect={chooseFiles} />
       {!isTold.value && (
         <>
-          <Item label="Read it as a scenario" note="each change is a line" pick={() => void showScenario()} />
-          <Item label="Download it as a scenario" note="YAML" pick={() => void saveScenario()} />
+          <Item label="Read it as a scenario" note="each change is a line" onSelect={() => void showScenario()} />
+          <Item label="Download it as a scenario" note="YAML" onSelect={() => void saveScenario()} />
         </>
       )}
-      <Item label="Download what happened" note="JSON" pick={saveDocument} />
+      <Item label="Download what happened" note="JSON" onSelect={saveDocument} />
     </>
   );
 }

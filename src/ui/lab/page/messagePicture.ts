@@ -27,7 +27,7 @@ export interface Dot {
 export interface MessagePicture {
   readonly dots: readonly Dot[];
   /** The routes that carry a message, each with the opacity of its line. */
-  readonly ways: ReadonlyMap<Way, number>;
+  readonly routes: ReadonlyMap<Way, number>;
 }
 
 const TRAVEL_SEC = 0.9;
@@ -128,7 +128,7 @@ export class Messenger {
     return route;
   }
 
-  picture(now: number): MessagePicture {
+  frameAt(now: number): MessagePicture {
     const { sentAt, notes } = this.#table;
     const at = toScreen(now);
     const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
@@ -143,7 +143,7 @@ export class Messenger {
       dots.push(found.dot);
       routes.set(found.way, Math.max(routes.get(found.way) ?? 0, isLabelled ? 0.5 : 0.16));
     }
-    return { dots, ways: routes };
+    return { dots, routes };
   }
 
   #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Way } | null {
@@ -187,7 +187,7 @@ export class Messenger {
       dot: {
         x,
         y,
-        radius: radius * (this.#layout.isTight ? 0.85 : 1),
+        radius: radius * (this.#layout.isCompact ? 0.85 : 1),
         hue: isLostWrite ? 'bad' : hue,
         isHollow: isReturning,
         opacity: isLost ? 1 - fraction : 1,

@@ -16,9 +16,9 @@ import { change, prepared, showing } from './theatre.ts';
 interface MenuAction {
   readonly label: string;
   readonly note: string;
-  readonly verb: Action;
+  readonly action: Action;
   /** A second action, applied one second later. */
-  readonly afterwards?: Action;
+  readonly followUp?: Action;
 }
 
 const FAULT_DURATION_US = 20_000_000;
@@ -26,7 +26,7 @@ const RESTART_DELAY_US = 1_000_000;
 
 function nodeActions({ name, kind }: Place): MenuAction[] {
   const target = [name];
-  const { film: trace } = showing.value!;
+  const { trace } = showing.value!;
   const server =
     trace.servers[name] === undefined ? undefined : shotAt(trace.servers[name], now.value).snapshot;
   const history = Object.values(trace.sentinels[name] ?? {})[0];
@@ -36,20 +36,20 @@ function nodeActions({ name, kind }: Place): MenuAction[] {
   const isolate: MenuAction = {
     label: 'Cut it off',
     note: 'for 20 s',
-    verb: { do: 'isolate', target, forUs: FAULT_DURATION_US },
+    action: { do: 'isolate', target, forUs: FAULT_DURATION_US },
   };
   if (kind === 'client') return [isolate];
-  if (isDead) return [{ label: 'Start it', note: '', verb: { do: 'start', target } }];
+  if (isDead) return [{ label: 'Start it', note: '', action: { do: 'start', target } }];
   return [
-    { label: 'Kill it', note: 'SIGKILL', verb: { do: 'kill', target } },
-    { label: 'Shut it down', note: 'SIGTERM', verb: { do: 'stop', target } },
+    { label: 'Kill it', note: 'SIGKILL', action: { do: 'kill', target } },
+    { label: 'Shut it down', note: 'SIGTERM', action: { do: 'stop', target } },
     {
       label: 'Restart it',
       note: 'back in 1 s',
-      verb: { do: 'kill', target },
-      afterwards: { do: 'start', target },
+      action: { do: 'kill', target },
+      followUp: { do: 'start', target },
     },
-    { label: 'Freeze it', note: 'for 20 s', verb: { do: 'pause', target, forUs: FAULT_DURATION_US } },
+    { label: 'Freeze it', note: 'for 20 s', action: { do: 'pause', target, forUs: FAULT_DURATION_US } },
     isolate,
   ];
 }
@@ -69,12 +69,12 @@ const LATENCIES_MS = [10, 100, 500, 2000];
 function linkActions({ name }: Place, peer: string): MenuAction[] {
   const between = [[name], [peer]] as const;
   return [
-    { label: 'Cut it', note: 'for 20 s', verb: { do: 'cut', groups: between, forUs: FAULT_DURATION_US } },
+    { label: 'Cut it', note: 'for 20 s', action: { do: 'cut', groups: between, forUs: FAULT_DURATION_US } },
     ...LATENCIES_MS.map(
       (ms): MenuAction => ({
         label: `Slow it down to ${setting(ms)}`,
         note: 'each way',
-        verb: { do: 'network', between, conditions: { latencyUs: ms * 1000 }, forUs: null },
+        action: { do: 'network', between, conditions: { latencyUs: ms * 1000 }, forUs: null },
       }),
     ),
   ];
@@ -84,7 +84,7 @@ function commandsFor({ name, kind }: Place): MenuAction[] {
   const send = (words: readonly string[]): MenuAction => ({
     label: words.join(' '),
     note: '',
-    verb: { do: 'command', target: [name], words },
+    action: { do: 'command', target: [name], words },
   });
   const masters = prepared.value!.scenario.deployment.sentinels[0]?.config.masters ?? [];
   if (kind === 'sentinel')
@@ -109,13 +109,13 @@ function reasonFor(name: string): { readonly t: number; readonly sentence: Sente
 
 export function openNodeMenu(place: Place, anchor: Element): void {
   const atUs = Math.round(now.value * 1000) + 1;
-  const inject = async ({ verb, afterwards }: MenuAction) => {
-    const later = afterwards === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: afterwards }];
-    if (await change({ kind: 'entries', entries: [{ atUs, verb }, ...later] })) seek(atUs / 1000);
+  const inject = async ({ action, followUp }: MenuAction) => {
+    const later = followUp === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: followUp }];
+    if (await change({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] })) seek(atUs / 1000);
   };
   const renderItems = (items: readonly MenuAction[]) =>
     items.map((item) => (
-      <Item key={item.label} label={item.label} note={item.note} pick={() => void inject(item)} />
+      <Item key={item.label} label={item.label} note={item.note} onSelect={() => void inject(item)} />
     ));
   const from = `from ${moment(now.value)} on`;
   const submenuButton = (label: string, title: string, content: () => ComponentChildren) => (
@@ -141,7 +141,7 @@ export function openNodeMenu(place: Place, anchor: Element): void {
         <Item
           label="Take it away"
           note="as if it had never been there"
-          pick={() => void change({ kind: 'without', node: place.name })}
+          onSelect={() => void change({ kind: 'without', node: place.name })}
         />
       )}
     </>

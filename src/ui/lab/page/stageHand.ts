@@ -39,7 +39,7 @@ export function serveOrders(): void {
     const { number } = data;
     try {
       if ('told' in data) {
-        const { film: trace, ...story } = toldShowing(data.told);
+        const { trace, ...story } = toldShowing(data.told);
         postMessage({ number, film: trace });
         postMessage({ number, story });
         return;
@@ -56,11 +56,11 @@ export function serveOrders(): void {
 }
 
 interface PendingRequest {
-  readonly order: WorkerRequest;
+  readonly request: WorkerRequest;
   /** Scripts already loaded for this request. */
-  readonly brought: Set<string>;
-  film: Trace | null;
-  onFilm(trace: Trace): void;
+  readonly loadedScripts: Set<string>;
+  trace: Trace | null;
+  onTrace(trace: Trace): void;
   resolve(runView: Showing): void;
   reject(error: Error): void;
 }
@@ -83,21 +83,21 @@ export class WorkerClient {
       return;
     }
     if ('film' in response) {
-      pending.film = response.film;
-      pending.onFilm(response.film);
+      pending.trace = response.film;
+      pending.onTrace(response.film);
       return;
     }
     this.#pending.delete(response.number);
     if ('error' in response) pending.reject(new Error(response.error));
-    else pending.resolve({ film: pending.film!, ...response.story });
+    else pending.resolve({ trace: pending.trace!, ...response.story });
   }
 
   /** Simulates a run. `onTrace` receives the trace early, before the analysis is ready. */
-  play(prepared: PreparedRun, seed: number, onTrace: (trace: Trace) => void = () => {}): Promise<Showing> {
+  simulate(prepared: PreparedRun, seed: number, onTrace: (trace: Trace) => void = () => {}): Promise<Showing> {
     return this.#request((number) => ({ number, prepared, seed }), onTrace);
   }
 
-  tell(recording: ExplainableRun): Promise<Showing> {
+  analyzeRecording(recording: ExplainableRun): Promise<Showing> {
     return this.#request((number) => ({ number, told: recording }));
   }
 
@@ -109,10 +109,10 @@ export class WorkerClient {
     const request = createRequest(number);
     return new Promise((resolve, reject) => {
       this.#pending.set(number, {
-        order: request,
-        brought: new Set(),
-        film: null,
-        onFilm: onTrace,
+        request,
+        loadedScripts: new Set(),
+        trace: null,
+        onTrace,
         resolve,
         reject,
       });
@@ -125,10 +125,10 @@ export class WorkerClient {
   }
 
   /** Loads a script on behalf of the worker, which cannot do so under `file://`, then repeats the request. */
-  async #supplyScript(file: string, { order: request, brought, reject }: PendingRequest): Promise<void> {
+  async #supplyScript(file: string, { request, loadedScripts, reject }: PendingRequest): Promise<void> {
     try {
-      if (brought.has(file)) throw new Error(`${file} does not hold what it should: build the page again`);
-      brought.add(file);
+      if (loadedScripts.has(file)) throw new Error(`${file} does not hold what it should: build the page again`);
+      loadedScripts.add(file);
       await loadScript(file);
       const { sentinelsimScript: script } = globalThis as unknown as { sentinelsimScript: string };
       this.#send({ script });

@@ -44,10 +44,10 @@ export const verdict = computed(() =>
     : verdictOf(original.value.figures, altered.value.figures),
 );
 export const startAt = computed(() => {
-  const events = isTold.value ? (showing.value?.film.document.events ?? []) : [];
+  const events = isTold.value ? (showing.value?.trace.document.events ?? []) : [];
   return Math.min(-LEAD_MS + 1, events[0]?.t ?? 0);
 });
-export const endAt = computed(() => showing.value?.film.document.durationMs ?? 0);
+export const endAt = computed(() => showing.value?.trace.document.durationMs ?? 0);
 
 let workerClient: WorkerClient;
 
@@ -81,7 +81,7 @@ async function simulateAndShow(
       batch(() => {
         exhibit.value = next;
         seed.value = nextSeed;
-        original.value = { film: trace, ...measured(trace.document) };
+        original.value = { trace, ...measured(trace.document) };
         onShown();
       });
     };
@@ -89,12 +89,12 @@ async function simulateAndShow(
     const nextOriginal = !isNew
       ? original.value
       : run === null
-        ? await workerClient.tell(next.told)
-        : await workerClient.play(run, nextSeed, showEarly);
+        ? await workerClient.analyzeRecording(next.told)
+        : await workerClient.simulate(run, nextSeed, showEarly);
     const nextChanged =
       run === null || nextChanges.length === 0
         ? null
-        : await workerClient.play(changed(run, nextChanges), nextSeed);
+        : await workerClient.simulate(changed(run, nextChanges), nextSeed);
     if (requestId !== latestRequestId) return false;
     batch(() => {
       isUntold.value = false;

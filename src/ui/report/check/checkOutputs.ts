@@ -52,11 +52,11 @@ export function checkSarif(findings: readonly Finding[]): string {
           driver: {
             name: 'sentinelsim',
             version: VERSION,
-            rules: rules.map(({ id, when, costs, mend, severity }) => ({
+            rules: rules.map(({ id, when, costs, fix, severity }) => ({
               id,
               shortDescription: { text: when },
               fullDescription: { text: costs },
-              help: { text: mend },
+              help: { text: fix },
               defaultConfiguration: { level: severity },
             })),
           },

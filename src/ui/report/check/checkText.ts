@@ -77,7 +77,7 @@ function summaryLine(name: string, { findings, allowed }: Found): string {
 
 export interface CheckContext {
   readonly name: string;
-  readonly tellsNotes: boolean;
+  readonly showsNotes: boolean;
   /** Number of findings that `--fix` can fix. */
   readonly fixable: number;
   readonly target: string;
@@ -85,7 +85,7 @@ export interface CheckContext {
 
 export function checkText(result: Found, options: CheckContext, paint: Paint): string {
   const { findings } = result;
-  const reported = findings.filter(({ severity }) => options.tellsNotes || severity !== 'note');
+  const reported = findings.filter(({ severity }) => options.showsNotes || severity !== 'note');
   const notes = findings.filter((finding) => !reported.includes(finding));
   const blocks = reported.map((finding, index) =>
     findingText(

@@ -28,10 +28,10 @@ export function summaryText(result: Imported, savedLines: readonly string[]): st
 }
 
 function nodeLines({ nodes, absent }: Imported): string[] {
-  const rows = nodes.map(({ name, kind, file, known, events }) => [
+  const rows = nodes.map(({ name, kind, file, keys, events }) => [
     name,
     kind === 'sentinel' ? 'Sentinel' : 'Redis',
-    known.length === 0 ? 'not placed' : known.map(shortKey).join(', '),
+    keys.length === 0 ? 'not placed' : keys.map(shortKey).join(', '),
     `${count(events, 'event')} of ${file}`,
   ]);
   for (const name of absent) rows.push([name, '', '', 'no log']);
@@ -78,13 +78,13 @@ function durationText({ tryAt, switchAt, abortedAt }: RunFailover): string {
   return end === null ? '' : ` after ${span(end - tryAt)}`;
 }
 
-function omittedLines({ strange, unstamped, belowLevel, outside }: Imported): string[] {
+function omittedLines({ unrecognised, unstamped, belowLevel, outsideWindow }: Imported): string[] {
   const parts: string[] = [];
-  if (strange.length > 0)
-    parts.push(`${count(strange.length, 'line')} not recognised (--verbose lists them)`);
+  if (unrecognised.length > 0)
+    parts.push(`${count(unrecognised.length, 'line')} not recognised (--verbose lists them)`);
   if (unstamped.length > 0) parts.push(`${count(unstamped.length, 'line')} without Redis's stamp`);
   if (belowLevel > 0) parts.push(`${count(belowLevel, 'event')} of level verbose or debug`);
-  if (outside > 0) parts.push(`${count(outside, 'event')} outside the span that was asked for`);
+  if (outsideWindow > 0) parts.push(`${count(outsideWindow, 'event')} outside the span that was asked for`);
   return parts.map((part, index) => `${(index === 0 ? 'left out' : '').padEnd(10)}${part}`);
 }
 

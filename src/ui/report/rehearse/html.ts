@@ -35,12 +35,12 @@ function statementTable(caption: string, items: readonly Answered[]): Markup {
 }
 
 export function rehearsedPage(report: Rehearsed): string {
-  const { file, deployment, blocks, checklist, claims } = report;
+  const { file, deployment, steps, checklist, claims } = report;
   const [worst] = wrongSteps(report);
   const stepTable = table({
     caption: 'Every step of the document, what is typed and what comes of it',
     heads: ['step', 'typed', 'what happens'],
-    rows: blocks.map(stepRow),
+    rows: steps.map(stepRow),
     isRuled: true,
   });
   return page({

@@ -19,7 +19,7 @@ function findClosingFence(lines: readonly string[], from: number): number | null
 export function rehearsedMarkdown(report: Rehearsed): string {
   const lines = report.text.split('\n');
   const notes = new Map<number, string>();
-  for (const step of report.blocks) {
+  for (const step of report.steps) {
     const fenceLine = findClosingFence(lines, step.line);
     if (fenceLine === null || step.verdict === 'skip') continue;
     const indent = /^\s*/.exec(lines[fenceLine - 1]!)![0];

@@ -8,20 +8,20 @@ const severityRankOf = ({ findings }: Block): number =>
   Math.min(...findings.map(({ kind }) => KINDS.indexOf(kind)), KINDS.length);
 
 /** Returns the steps that do not do what the runbook says, most severe first. */
-export function wrongSteps({ blocks }: Rehearsed): readonly Block[] {
-  const failed = blocks.filter(({ verdict }) => verdict === 'wrong');
+export function wrongSteps({ steps }: Rehearsed): readonly Block[] {
+  const failed = steps.filter(({ verdict }) => verdict === 'wrong');
   return failed.sort((a, b) => severityRankOf(a) - severityRankOf(b) || a.n - b.n);
 }
 
 export function headline(report: Rehearsed): string {
-  const { file, isUncalled } = report;
+  const { file, lacksArguments } = report;
   const argumentHint = `${basename(file)} reads an argument, and was given none: write it behind --.`;
-  return isUncalled ? `${argumentHint} ${countText(report)}` : countText(report);
+  return lacksArguments ? `${argumentHint} ${countText(report)}` : countText(report);
 }
 
 function countText(report: Rehearsed): string {
   const failed = wrongSteps(report).length;
-  const executed = report.blocks.filter(({ verdict }) => verdict !== 'skip').length;
+  const executed = report.steps.filter(({ verdict }) => verdict !== 'skip').length;
   if (executed === 0) return 'Nothing in this document is typed into Redis or its containers.';
   if (failed === 0)
     return executed === 1
@@ -31,8 +31,8 @@ function countText(report: Rehearsed): string {
 }
 
 /** Returns the caveat that applies to the whole report. */
-export function condition({ isWatched }: Rehearsed): string {
-  return isWatched
+export function condition({ hasSentinels }: Rehearsed): string {
+  return hasSentinels
     ? 'Nothing real was run.'
     : 'No Sentinel is there: when a master dies, nobody takes over. Nothing real was run.';
 }

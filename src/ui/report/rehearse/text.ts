@@ -61,7 +61,7 @@ function sectionLines(title: string, lines: readonly string[], paint: Paint): st
 }
 
 export function rehearsedText(report: Rehearsed, isQuiet: boolean, paint: Paint): string {
-  const { file, deployment, blocks, checklist, claims, simulatedMs } = report;
+  const { file, deployment, steps, checklist, claims, simulatedMs } = report;
   const failureLines = wrongSteps(report).flatMap((step) => failedStepLines(report, step, paint));
   const head = [...wrap(headline(report), PAGE_WIDTH).map(paint.bold), ''];
   if (isQuiet) return [...head, ...failureLines].join('\n').trimEnd();
@@ -70,7 +70,7 @@ export function rehearsedText(report: Rehearsed, isQuiet: boolean, paint: Paint)
     ...failureLines,
     ...sectionLines(
       'every step',
-      blocks.flatMap((step, index) => stepLines(step, blocks[index - 1]?.title ?? '', paint)),
+      steps.flatMap((step, index) => stepLines(step, steps[index - 1]?.title ?? '', paint)),
       paint,
     ),
     ...sectionLines(

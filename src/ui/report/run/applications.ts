@@ -24,16 +24,16 @@ function outcomeText({ end, waitMs, lost }: Outcome): string {
   return lost === 0 ? wait : `${wait}, ${thousands(lost)} lost`;
 }
 
-function fixText({ mend }: Forecast): string {
-  return mend === null ? '' : `${mend.text} (then ${waitText(mend.waitMs)})`;
+function fixText({ fix }: Forecast): string {
+  return fix === null ? '' : `${fix.text} (then ${waitText(fix.waitMs)})`;
 }
 
 /**
  * True for a library that the deployment is not known to use, needs no fix and loses no writes. Such
  * libraries share one line.
  */
-function isCollapsible({ isOwn, isWell, outcomes }: Forecast): boolean {
-  return !isOwn && isWell && Object.values(outcomes).every(({ lost }) => lost === 0);
+function isCollapsible({ isOwn, recoversPromptly, outcomes }: Forecast): boolean {
+  return !isOwn && recoversPromptly && Object.values(outcomes).every(({ lost }) => lost === 0);
 }
 
 /** Such as `jedis and node-redis write again within 10 s each time`. */

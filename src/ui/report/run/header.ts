@@ -17,7 +17,7 @@ export function headerText(context: StoryContext, paint: Paint): string[] {
 }
 
 function topologyText(context: StoryContext): string {
-  const { redis, masters, sentinels } = context.cast;
+  const { redis, masters, sentinels } = context.nodeLabels;
   return list([
     count(masters.size, 'master'),
     count(redis.length - masters.size, 'replica'),

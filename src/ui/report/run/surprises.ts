@@ -112,7 +112,7 @@ function quickRestartNote(context: StoryContext): string | null {
   const { actions, clients, failovers } = context.document;
   if (failovers.length > 0) return null;
   const kill = actions.find(
-    (action) => endsProcess(action) && [...context.cast.masters].some((m) => names(action, m)),
+    (action) => endsProcess(action) && [...context.nodeLabels.masters].some((m) => names(action, m)),
   );
   if (kill === undefined) return null;
   const start = actions.find(
@@ -154,7 +154,7 @@ function noReplicasNote(context: StoryContext): string | null {
 
 function loadingMasterNote(context: StoryContext): string | null {
   const loading = eventsOf(context, 'loading').find(
-    (event) => event.t >= 0 && context.cast.masters.has(event.node),
+    (event) => event.t >= 0 && context.nodeLabels.masters.has(event.node),
   );
   if (loading === undefined || context.document.failovers.length > 0) return null;
   const loaded = eventsOf(context, 'loaded').find(

@@ -52,7 +52,7 @@ function selectedReplicaItem(choice: Item, event: RunEvent): Item {
 export function timelineText(context: StoryContext, paint: Paint): string[] {
   const rows = timelineRows(context);
   if (rows.length === 0) return [];
-  const nodes = [...context.cast.sentinels, ...context.cast.redis];
+  const nodes = [...context.nodeLabels.sentinels, ...context.nodeLabels.redis];
   const timeWidth = Math.max(MIN_TIME_WIDTH, ...rows.map((row) => moment(row.at).length));
   const columnsWidth = timeWidth + GAP + nodes.length * (CELL_WIDTH + 1);
   const lines =
@@ -171,7 +171,7 @@ function listLayout(context: StoryContext, rows: readonly Row[], paint: Paint, t
 
 function groupCells(context: StoryContext, row: Row): [Cell, string[]][] {
   const groups = new Map<string, [Cell, string[]]>();
-  for (const node of [...context.cast.sentinels, ...context.cast.redis, '']) {
+  for (const node of [...context.nodeLabels.sentinels, ...context.nodeLabels.redis, '']) {
     const cell = row.cells.get(node);
     if (cell === undefined) continue;
     const group = groups.get(cell.text);

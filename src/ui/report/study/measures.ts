@@ -25,10 +25,10 @@ export interface Measure {
   readonly about: string;
   readonly axis: string;
   /** Describes what the error bar of a point shows. */
-  readonly spread: string;
+  readonly errorBarLabel: string;
   of(variant: VariantAnswer, reference: VariantAnswer): Range | null;
   /** -1 if significantly lower than the reference, 1 if significantly higher, otherwise 0. */
-  side(variant: VariantAnswer, reference: VariantAnswer): number;
+  compare(variant: VariantAnswer, reference: VariantAnswer): number;
   text(value: number): string;
 }
 
@@ -53,7 +53,7 @@ function yearlyMetric(
     unit,
     isYearly: true,
     ...labels,
-    spread: '95 % interval of the difference',
+    errorBarLabel: '95 % interval of the difference',
     of({ year, difference }, reference) {
       const { value } = year[limits];
       if (difference === null) return { value, low: value, high: value };
@@ -65,7 +65,7 @@ function yearlyMetric(
         high: Math.max(value, base + (high ?? 0)),
       };
     },
-    side: ({ difference }) => (difference === null ? 0 : significantSign(difference[limits])),
+    compare: ({ difference }) => (difference === null ? 0 : significantSign(difference[limits])),
     text: (value) => yearlyText(value, unit),
   };
 }
@@ -78,12 +78,12 @@ const CRASH_DOWNTIME: Measure = {
   more: 'longer outages',
   about: 'how long a crash stops the writes',
   axis: 'without writes after a crash',
-  spread: 'median, 1st to 99th percentile',
+  errorBarLabel: 'median, 1st to 99th percentile',
   of({ crash }) {
     if (crash === null) return null;
     return { value: crash.median.value, low: quantile(crash.ms, 1)!, high: crash.p99.value };
   },
-  side({ crash }, reference) {
+  compare({ crash }, reference) {
     const [median, referenceMedian] = [crash?.median, reference.crash?.median];
     if (!median || !referenceMedian) return 0;
     if (median.high !== null && median.high < referenceMedian.low) return -1;
@@ -121,7 +121,7 @@ function countTradeOffs(
   reference: VariantAnswer,
   [xMetric, yMetric]: MetricPair,
 ): number {
-  return variants.filter((variant) => xMetric.side(variant, reference) * yMetric.side(variant, reference) < 0)
+  return variants.filter((variant) => xMetric.compare(variant, reference) * yMetric.compare(variant, reference) < 0)
     .length;
 }
 

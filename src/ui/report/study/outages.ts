@@ -27,7 +27,7 @@ import { groupsOf, nameMarkup } from './names.ts';
 
 interface Curve {
   readonly variant: VariantAnswer;
-  readonly look: Look;
+  readonly style: Look;
   readonly crash: Outages;
 }
 
@@ -126,19 +126,19 @@ function drawChart(answer: Answer, curves: readonly Curve[], frame: Frame): Mark
     ...curves,
   ]
     .reverse()
-    .map(({ look, crash }) => {
-      const isPlain = look === 'name';
-      const color = isPlain ? 'var(--muted)' : COLOURS[look];
+    .map(({ style, crash }) => {
+      const isPlain = style === 'name';
+      const color = isPlain ? 'var(--muted)' : COLOURS[style];
       return html`<path d="${curvePath(crash, frame, xAxis)}" fill="none" stroke="${color}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
     })}${groups.map((group) => {
     const variants = group.map(({ variant }) => variant);
-    return nameMarkup(placeLabel, variants, group[0]!.look, labelSpotsAlong(group[0]!, frame, xAxis));
+    return nameMarkup(placeLabel, variants, group[0]!.style, labelSpotsAlong(group[0]!, frame, xAxis));
   })}${curves.map((curve) => {
-    const tail = curve.look === 'name' ? null : tailAnnotation(curve);
+    const tail = curve.style === 'name' ? null : tailAnnotation(curve);
     if (tail === null) return null;
     const y = frame.y(1 - tail.share) + 20;
     const spot = placeLabel(tail.text, [{ x: frame.width, y, anchor: 'end' }]);
-    return spot && text(spot.x, spot.y, tail.text, spot.anchor, curve.look);
+    return spot && text(spot.x, spot.y, tail.text, spot.anchor, curve.style);
   })}`;
 }
 
@@ -149,7 +149,7 @@ function quantileText({ value, low, high }: Estimate): string {
 export function outages(answer: Answer): Markup | null {
   const styles = looksOf(answer);
   const curves = styles.byRank.flatMap((variant): Curve[] =>
-    variant.crash === null ? [] : [{ variant, crash: variant.crash, look: styles.of(variant) }],
+    variant.crash === null ? [] : [{ variant, crash: variant.crash, style: styles.of(variant) }],
   );
   if (curves.length === 0) return null;
   const title = 'How long a crash stops the writes';

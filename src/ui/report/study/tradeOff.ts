@@ -18,7 +18,7 @@ interface Point {
 
 interface Plot {
   readonly answer: Answer;
-  readonly measures: readonly [Measure, Measure];
+  readonly metrics: readonly [Measure, Measure];
   readonly points: readonly Point[];
 }
 
@@ -39,8 +39,8 @@ interface Mark {
  */
 const MAX_ERROR_BAR_FACTOR = 1.5;
 
-function axisFor({ answer, measures, points }: Plot, dimension: 0 | 1, maxTicks: number): Axis {
-  const metric = measures[dimension];
+function axisFor({ answer, metrics, points }: Plot, dimension: 0 | 1, maxTicks: number): Axis {
+  const metric = metrics[dimension];
   const values = points.flatMap((point) => {
     const { value, high } = dimension === 0 ? point.xRange : point.yRange;
     return [value, Math.min(high, MAX_ERROR_BAR_FACTOR * value)];
@@ -117,13 +117,13 @@ function connectorBoxes(connected: readonly Mark[]): Box[] {
 }
 
 function drawChart(plot: Plot, frame: Frame): Markup {
-  const { answer, measures, points } = plot;
+  const { answer, metrics, points } = plot;
   const scales = [axisFor(plot, 0, frame.isNarrow ? 5 : 10), axisFor(plot, 1, 4)] as const;
   const marks = points.map((point) => markOf(point, frame, scales));
   const styles = looksOf(answer);
   const ranked = styles.byRank.flatMap((variant) => marks.filter((mark) => mark.variant === variant));
   const connected = connectedMarks(marks);
-  const title = boxOf({ x: 0, y: 14, anchor: 'start' }, measures[1].axis);
+  const title = boxOf({ x: 0, y: 14, anchor: 'start' }, metrics[1].axis);
   const placeLabel = placer(frame, [title, ...marks.flatMap(markBoxes), ...connectorBoxes(connected)]);
   const groupRadius = marks.length > MAX_UNCROWDED_POINTS ? 40 : 10;
   const groups = groupsOf(ranked, (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < groupRadius);
@@ -132,11 +132,11 @@ function drawChart(plot: Plot, frame: Frame): Markup {
     const variants = group.map((mark) => mark.variant);
     return nameMarkup(placeLabel, variants, styles.of(variant), spotsBeside(x, y), true);
   });
-  const limits = measures.map((metric) => limitOf(answer, metric));
+  const limits = metrics.map((metric) => limitOf(answer, metric));
   const region = groundOf(limits, frame, scales);
   const regionLabelSpot = region && placeLabel(region.words, spotsOn(region, frame));
-  const [first, second] = measures;
-  const xAxisLabel = frame.isNarrow ? first.axis : `${first.axis}: ${first.spread}`;
+  const [first, second] = metrics;
+  const xAxisLabel = frame.isNarrow ? first.axis : `${first.axis}: ${first.errorBarLabel}`;
   return html`${region && groundMarkup(region, frame)}${axes(frame, ...scales, [second.axis, xAxisLabel])}${connectorMarkup(connected)}${ranked
     .map((mark) =>
       markMarkup(
@@ -164,7 +164,7 @@ export function tradeOff(answer: Answer): Markup | null {
       about: `${first.about[0]!.toUpperCase()}${first.about.slice(1)}, against ${second.about}. Down and to the left is better.`,
     },
     picture(title, { wide: 390, narrow: 340 }, (frame) =>
-      drawChart({ answer, measures: metrics, points }, frame),
+      drawChart({ answer, metrics, points }, frame),
     ),
     figuresTable(
       title,

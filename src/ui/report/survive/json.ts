@@ -4,24 +4,24 @@ import type { Line } from '../../../analysis/survive/lines.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
 import { groupsOf } from '../../../simulation/run/groups.ts';
 
-function rowJson({ what, isSurvived, why, fate, losses }: Line) {
+function rowJson({ what, isSurvived, why, summary, failures }: Line) {
   return {
     what,
     isSurvived,
     why,
-    ...fate,
-    losses: losses.map(({ parts, form }) => ({
+    ...summary,
+    losses: failures.map(({ parts, form }) => ({
       form,
       parts: parts.map(({ kind, name }) => ({ kind, name })),
     })),
   };
 }
 
-function survivalJson({ ground, one, two, lines, change }: Survival) {
-  const [group] = groupsOf(ground.deployment);
+function survivalJson({ topology, one, two, lines, change }: Survival) {
+  const [group] = groupsOf(topology.deployment);
   return {
     master: group?.name ?? null,
-    machines: [...ground.deployment.boxes.values()],
+    machines: [...topology.deployment.boxes.values()],
     one,
     two,
     lines: lines.map(rowJson),
@@ -30,10 +30,10 @@ function survivalJson({ ground, one, two, lines, change }: Survival) {
 }
 
 export function surviveJson(survivals: readonly Survival[]): string {
-  const { ground, runs, seed } = survivals[0]!;
+  const { topology, runs, seed } = survivals[0]!;
   return JSON.stringify({
     schema: 'sentinelsim/survival/1',
-    deployment: ground.deployment.name,
+    deployment: topology.deployment.name,
     runs,
     seed,
     masters: survivals.map(survivalJson),

@@ -35,7 +35,7 @@ function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
     parts.every(({ kind }) => kind !== 'link' && kind === parts[0]!.kind);
   const fatal = lines
     .filter(({ isSurvived }) => !isSurvived)
-    .flatMap(({ losses }) => losses.filter(hasSingleKind))
+    .flatMap(({ failures }) => failures.filter(hasSingleKind))
     .map(({ parts }) =>
       keyOf(
         parts[0]!.kind,
@@ -100,7 +100,7 @@ function machineMarkup(
   survival: Survival,
   survives: SurvivalLookup,
 ): Markup {
-  const { deployment } = survival.ground;
+  const { deployment } = survival.topology;
   const master = firstMaster(deployment);
   const [width, height] = [widthOf(nodes), heightOf(nodes)];
   const [left, top] = [pixels(x - width / 2), pixels(y - height / 2)];
@@ -118,7 +118,7 @@ function machineMarkup(
 }
 
 export function map(survival: Survival): Markup {
-  const { deployment } = survival.ground;
+  const { deployment } = survival.topology;
   const master = firstMaster(deployment);
   const machines = [...deployment.boxes.values()].sort(
     (a, b) => Number(b.includes(master)) - Number(a.includes(master)),

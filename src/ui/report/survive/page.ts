@@ -23,7 +23,7 @@ function tableRowOf(row: Line, survival: Survival) {
 
 function sectionsOf(survival: Survival, title: string): Markup[] {
   const suggestion = betterText(survival);
-  const isAssumed = survival.ground.names.size === 0;
+  const isAssumed = survival.topology.hostGroupNames.size === 0;
   const placementNote = isAssumed
     ? ' What is on which machine is assumed: x-sentinelsim: { boxes: … } in the compose file says it otherwise.'
     : '';
@@ -52,8 +52,8 @@ function sectionsOf(survival: Survival, title: string): Markup[] {
 
 export function survivePage(survivals: readonly Survival[]): string {
   const [first] = survivals;
-  const { name } = first!.ground.deployment;
-  const nameOf = ({ ground }: Survival) => groupsOf(ground.deployment)[0]?.name ?? name;
+  const { name } = first!.topology.deployment;
+  const nameOf = ({ topology }: Survival) => groupsOf(topology.deployment)[0]?.name ?? name;
   const hasOneMaster = survivals.length === 1;
   return page({
     about: hasOneMaster

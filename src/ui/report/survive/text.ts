@@ -38,11 +38,11 @@ function rowLines(row: Line, survival: Survival, paint: Paint): string[] {
 const LABEL_WIDTH = 18;
 
 function footnotes(survival: Survival): (readonly [string, string])[] {
-  const { ground } = survival;
-  const { boxes } = ground.deployment;
-  const isAssumed = ground.names.size === 0;
+  const { topology } = survival;
+  const { boxes } = topology.deployment;
+  const isAssumed = topology.hostGroupNames.size === 0;
   const machines = [...boxes.values()]
-    .map((nodes) => `${isAssumed ? '' : `${machineName(ground, nodes)}: `}${nodes.join(' + ')}`)
+    .map((nodes) => `${isAssumed ? '' : `${machineName(topology, nodes)}: `}${nodes.join(' + ')}`)
     .join(' · ');
   const suggestion = betterText(survival);
   return [
@@ -74,7 +74,7 @@ function survivalText(survival: Survival, name: string, paint: Paint): string {
 export function surviveText(survivals: readonly Survival[], paint: Paint): string {
   return survivals
     .map((survival) => {
-      const { deployment } = survival.ground;
+      const { deployment } = survival.topology;
       const [group] = groupsOf(deployment);
       return survivalText(survival, survivals.length > 1 ? group!.name : deployment.name, paint);
     })

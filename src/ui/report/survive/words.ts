@@ -19,35 +19,35 @@ const timeText = ([from, to]: Range) => (roughly(from) === roughly(to) ? roughly
 const inRuns = (matching: number, { runs }: SurvivalSummary) =>
   `in ${thousands(matching)} of ${count(runs, 'run')}`;
 
-function failoverText({ fate, isMasterLost }: Line): string {
-  const { replaced, runs, failoverMs } = fate;
+function failoverText({ summary, isMasterLost }: Line): string {
+  const { replaced, runs, failoverMs } = summary;
   if (failoverMs === null) return isMasterLost ? 'never' : 'not needed';
-  return replaced === runs ? timeText(failoverMs) : `${inRuns(replaced, fate)}: ${timeText(failoverMs)}`;
+  return replaced === runs ? timeText(failoverMs) : `${inRuns(replaced, summary)}: ${timeText(failoverMs)}`;
 }
 
 const UNTIL_BACK = 'until it is back';
 
-function downtimeText({ fate }: Line): string {
-  const { stopped, runs, withoutWritesMs } = fate;
+function downtimeText({ summary }: Line): string {
+  const { stopped, runs, withoutWritesMs } = summary;
   if (withoutWritesMs === null) return UNTIL_BACK;
   const usual = withoutWritesMs[1] === 0 ? '–' : timeText(withoutWritesMs);
-  return stopped === 0 ? usual : `${UNTIL_BACK} ${inRuns(stopped, { ...fate, runs })}, else ${usual}`;
+  return stopped === 0 ? usual : `${UNTIL_BACK} ${inRuns(stopped, { ...summary, runs })}, else ${usual}`;
 }
 
-function lostWritesText({ fate }: Line, { hasDumps }: Survival): string {
-  const { emptied, inVain, runs, lostWrites } = fate;
-  const all = hasDumps ? 'all that is in no dump' : 'all data';
-  if (emptied > 0) return emptied === runs ? all : `${all}, ${inRuns(emptied, fate)}`;
-  if (inVain > 0) return inVain === runs ? 'all from then on' : `all from then on, ${inRuns(inVain, fate)}`;
+function lostWritesText({ summary }: Line, { hasRdbOnlyServer }: Survival): string {
+  const { emptied, inVain, runs, lostWrites } = summary;
+  const all = hasRdbOnlyServer ? 'all that is in no dump' : 'all data';
+  if (emptied > 0) return emptied === runs ? all : `${all}, ${inRuns(emptied, summary)}`;
+  if (inVain > 0) return inVain === runs ? 'all from then on' : `all from then on, ${inRuns(inVain, summary)}`;
   const [from, to] = lostWrites;
   if (to === 0) return '–';
   return from === to ? thousands(to) : `${thousands(from)} to ${thousands(to)}`;
 }
 
-function recoveryText({ fate, isSurvived }: Line, { hasDumps }: Survival): string {
+function recoveryText({ summary, isSurvived }: Line, { hasRdbOnlyServer }: Survival): string {
   if (isSurvived) return 'nothing';
-  if (fate.emptied > 0 && !hasDumps) return 'restore a backup';
-  return fate.stuck > 0 ? 'mend it by hand' : 'bring it back';
+  if (summary.emptied > 0 && !hasRdbOnlyServer) return 'restore a backup';
+  return summary.stuck > 0 ? 'mend it by hand' : 'bring it back';
 }
 
 export function whatText({ what }: Line): string {
@@ -87,8 +87,8 @@ function changeText(before: Scores, after: Scores): string {
   return `${thousands(fatalCount(now))} ${fatalCount(now) === 1 ? singular : plural} ${fatalCount(now) === 1 ? 'is' : 'are'} then not survived, instead of ${thousands(fatalCount(old))}`;
 }
 
-export function membersText({ ground }: Survival): string {
-  const { deployment } = ground;
+export function membersText({ topology }: Survival): string {
+  const { deployment } = topology;
   const masters = mastersOf(deployment).length;
   return list([
     count(masters, 'master'),

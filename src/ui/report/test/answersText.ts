@@ -69,8 +69,8 @@ function worstFaultText({ counterexample }: Finding): string {
   return counterexample === null ? '' : describeTimeline(counterexample.prepared.scenario.timeline);
 }
 
-function isWarning({ law, verdict, worst }: Finding): boolean {
-  return verdict === 'held' && displayOf(law).none !== null && (worst?.value ?? 0) > 0;
+function isWarning({ check, verdict, worst }: Finding): boolean {
+  return verdict === 'held' && displayOf(check).none !== null && (worst?.value ?? 0) > 0;
 }
 
 /** The sort order of rows: failed checks, then warnings such as lost writes, then the rest. */
@@ -79,8 +79,8 @@ function sortRank(finding: Finding): number {
 }
 
 function rowLines(finding: Finding, paint: Paint): string[] {
-  const { law, verdict, worst, median } = finding;
-  const { label, show, none } = displayOf(law);
+  const { check, verdict, worst, median } = finding;
+  const { label, show, none } = displayOf(check);
   const text = none === null || isWarning(finding) ? label : none;
   const mark =
     verdict === 'falsified' ? paint.red('✗') : isWarning(finding) ? paint.yellow('!') : paint.green('✓');
@@ -110,10 +110,10 @@ function summarySentence({ findings, runs }: Search): string {
     const when = first === undefined ? '' : ` when ${mishapWords(first)}`;
     const violation = failed.counterexample!.violation ?? '';
     // The text looks like `nobody takes over: no write is taken ...`; the fault is inserted before the colon.
-    const what = failed.law.requirement === null ? violation : `${failed.law.name} is not kept: ${violation}`;
+    const what = failed.check.requirement === null ? violation : `${failed.check.name} is not kept: ${violation}`;
     return `${capitalize(what.replace(/:|$/, `${when}$&`))}.`;
   }
-  const worst = (name: string) => findings.find(({ law }) => law.name === name)?.worst?.value ?? 0;
+  const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst?.value ?? 0;
   const [waitMs, lost] = [worst('takes-over'), worst('lost-writes')];
   const waits = waitMs === 0 ? 'no write waits' : `writes wait for ${span(waitMs)} at most`;
   const losses = lost === 0 ? 'none is lost' : `up to ${count(lost, 'acknowledged write')} are lost`;
@@ -170,7 +170,7 @@ export function answersText(
     ...labelled('speed', [paceText(search)], MARGIN),
     ...labelled(
       'the worst',
-      worst.flatMap(({ again }) => foldCommand(again, MARGIN)),
+      worst.flatMap(({ replayArgs }) => foldCommand(replayArgs, MARGIN)),
       MARGIN,
     ),
     ...falsified.flatMap((each) => ['', ...counterexampleLines(each, plan.seed, paint)]),

@@ -31,8 +31,8 @@ interface TimelineLine {
   readonly text: string;
 }
 
-function faultLines({ found }: SavedCounterexample): TimelineLine[] {
-  return found.prepared.scenario.timeline.map((entry) => ({
+function faultLines({ counterexample }: SavedCounterexample): TimelineLine[] {
+  return counterexample.prepared.scenario.timeline.map((entry) => ({
     at: entry.atUs / 1000,
     kind: isRepair(actOf(entry.verb)) ? 'repair' : 'fault',
     text: entryWords(entry),
@@ -96,15 +96,15 @@ function causeLines(cause: Cause): string[] {
   ];
 }
 
-function statisticsText(finding: Finding, { found }: SavedCounterexample, seed: number): string {
+function statisticsText(finding: Finding, { counterexample }: SavedCounterexample, seed: number): string {
   const { tally } = finding;
-  const { shrinks, index } = found;
+  const { shrinks, index } = counterexample;
   const frequency =
-    finding.law.requirement?.percentile == null
+    finding.check.requirement?.percentile == null
       ? `broken in ${thousands(tally.violations)} of ${count(tally.witnesses, 'run')}`
       : rankedText(finding);
   const faults = count(
-    found.prepared.scenario.timeline.filter((entry) => !isRepair(actOf(entry.verb))).length,
+    counterexample.prepared.scenario.timeline.filter((entry) => !isRepair(actOf(entry.verb))).length,
     'fault',
   );
   const shrunk =
@@ -118,9 +118,9 @@ function statisticsText(finding: Finding, { found }: SavedCounterexample, seed: 
 
 /** The lines of the block. `seed` is the first seed of the search. */
 export function counterexampleLines(saved: SavedCounterexample, seed: number, paint: Paint): string[] {
-  const { finding, found, file, again, explain } = saved;
-  const { law } = finding;
-  const { document, causes } = explainCounterexample(law, found);
+  const { finding, counterexample, file, replayArgs, explainArgs } = saved;
+  const { check } = finding;
+  const { document, causes } = explainCounterexample(check, counterexample);
   const block = (label: string, texts: readonly string[]) =>
     labelled(
       label,
@@ -135,23 +135,23 @@ export function counterexampleLines(saved: SavedCounterexample, seed: number, pa
     ...titleLines(saved, seed, paint),
     '',
     ...formatTimeline([...faultLines(saved), ...failoverLines(document), ...lostWriteLines(causes)], paint),
-    ...block('found', found.violation === null ? [] : [found.violation]),
+    ...block('found', counterexample.violation === null ? [] : [counterexample.violation]),
     ...block('why', causes.filter(isMissingFromTimeline).flatMap(causeLines)),
     ...block('to change', fixLines),
-    ...block('', law.property?.holds === true ? [SIMULATOR_BUG_NOTICE] : []),
+    ...block('', check.property?.holds === true ? [SIMULATOR_BUG_NOTICE] : []),
     '',
     ...(file === null ? [] : block('saved as', [file])),
-    ...command('explained', explain),
-    ...command('again', again),
+    ...command('explained', explainArgs),
+    ...command('again', replayArgs),
   ];
 }
 
 function titleLines(saved: SavedCounterexample, seed: number, paint: Paint): string[] {
-  const { law } = saved.finding;
+  const { check } = saved.finding;
   const statistics = statisticsText(saved.finding, saved, seed);
-  const isBuiltInCheck = law.property === null && law.requirement === null;
-  const head = `✗ ${isBuiltInCheck ? law.statement : law.name}`;
-  const statement = law.property === null ? [] : wrap(law.property.statement, PAGE_WIDTH - 2);
+  const isBuiltInCheck = check.property === null && check.requirement === null;
+  const head = `✗ ${isBuiltInCheck ? check.statement : check.name}`;
+  const statement = check.property === null ? [] : wrap(check.property.statement, PAGE_WIDTH - 2);
   const isShort = head.length + statistics.length + 3 <= PAGE_WIDTH;
   const red = (text: string) => paint.red(paint.bold(text));
   return [

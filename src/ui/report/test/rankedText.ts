@@ -16,10 +16,10 @@ export function measuredText(expectation: Expectation, value: number): string {
 }
 
 /** Formats the value at a requirement's percentile, with the limit. Empty for other checks. */
-export function rankedText({ law, ranked }: Finding): string {
-  if (ranked === null || law.requirement === null) return '';
-  const { expectation, percentile } = law.requirement;
+export function rankedText({ check, atPercentile }: Finding): string {
+  if (atPercentile === null || check.requirement === null) return '';
+  const { expectation, percentile } = check.requirement;
   const limit = limitOf(expectation)!;
   const limitText = isTime(expectation) ? setting(limit) : thousands(limit);
-  return `p${percentile} ${measuredText(expectation, ranked.value)}, limit ${limitText}`;
+  return `p${percentile} ${measuredText(expectation, atPercentile.value)}, limit ${limitText}`;
 }

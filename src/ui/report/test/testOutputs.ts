@@ -13,31 +13,31 @@ function findSaved(saved: readonly SavedCounterexample[], finding: Finding): Sav
 }
 
 /** The command that reproduces the violation, on one line. */
-function commandText({ again }: SavedCounterexample): string {
-  return again.map(quoted).join(' ');
+function commandText({ replayArgs }: SavedCounterexample): string {
+  return replayArgs.map(quoted).join(' ');
 }
 
-function tightestJson({ tally, law }: Finding) {
+function tightestJson({ tally, check }: Finding) {
   if (tally.tightest === null) return null;
   const { index, boundMs, observedMs } = tally.tightest;
-  return { index, boundMs, observedMs, formula: law.property?.formula ?? null };
+  return { index, boundMs, observedMs, formula: check.property?.formula ?? null };
 }
 
 function findingJson(finding: Finding, saved: SavedCounterexample | undefined) {
-  const { law, verdict, tally, ranked, median, worst } = finding;
-  const counterexample = saved?.found;
+  const { check, verdict, tally, atPercentile, median, worst } = finding;
+  const counterexample = saved?.counterexample;
   return {
-    name: law.name,
-    kind: law.property !== null ? 'property' : law.requirement !== null ? 'requirement' : 'question',
-    statement: law.statement,
-    expectedToHold: law.property?.holds ?? true,
+    name: check.name,
+    kind: check.property !== null ? 'property' : check.requirement !== null ? 'requirement' : 'question',
+    statement: check.statement,
+    expectedToHold: check.property?.holds ?? true,
     verdict,
     witnesses: tally.witnesses,
     violations: tally.violations,
     tightest: tightestJson(finding),
     median,
     worst,
-    percentile: ranked === null ? null : { percent: law.requirement!.percentile, ...ranked },
+    percentile: atPercentile === null ? null : { percent: check.requirement!.percentile, ...atPercentile },
     counterexample:
       counterexample === undefined
         ? null
@@ -65,11 +65,11 @@ export function searchJson(
 
 /** One line that explains why a check failed. */
 function failureMessage(finding: Finding): string {
-  return finding.ranked === null ? (finding.counterexample!.violation ?? '') : rankedText(finding);
+  return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : rankedText(finding);
 }
 
 function testCase(finding: Finding, saved: SavedCounterexample | undefined): JunitCase {
-  const { name } = finding.law;
+  const { name } = finding.check;
   if (finding.verdict === 'held') return { name, status: 'passed' };
   if (finding.verdict === 'not tested')
     return { name, status: 'skipped', message: 'no run put it to the test' };
@@ -92,7 +92,7 @@ export function annotations(search: Search, saved: readonly SavedCounterexample[
       const file = counterexample?.file ?? null;
       const location = file === null ? {} : { file, line: 1 };
       const replay = counterexample === undefined ? '' : `\nagain: ${commandText(counterexample)}`;
-      const title = `sentinelsim test: ${finding.law.name}`;
+      const title = `sentinelsim test: ${finding.check.name}`;
       return annotation('error', { ...location, title }, `${failureMessage(finding)}${replay}`);
     });
 }

@@ -20,13 +20,13 @@ function colorOf(verdict: Finding['verdict'], paint: Paint): (text: string) => s
 }
 
 /** The indexes of the runs that {@link detailTexts} mentions. */
-export function namedRuns({ tally, ranked, worst, law }: Finding): number[] {
-  const atWorst = law.requirement === null ? null : worst;
-  return [tally.first, tally.tightest, ranked ?? atWorst].flatMap((each) => each?.index ?? []);
+export function namedRuns({ tally, atPercentile, worst, check }: Finding): number[] {
+  const atWorst = check.requirement === null ? null : worst;
+  return [tally.first, tally.tightest, atPercentile ?? atWorst].flatMap((each) => each?.index ?? []);
 }
 
 /** The statistics shown next to the name of a check. */
-function detailTexts({ tally, ranked, ...finding }: Finding, seed: number): readonly string[] {
+function detailTexts({ tally, atPercentile, ...finding }: Finding, seed: number): readonly string[] {
   const { violations, first, tightest } = tally;
   const parts: string[] = [];
   if (violations > 0) parts.push(`broken in ${thousands(violations)}, first by seed ${seed + first!.index}`);
@@ -34,25 +34,25 @@ function detailTexts({ tally, ranked, ...finding }: Finding, seed: number): read
     const { observedMs, boundMs, index } = tightest;
     parts.push(`${span(observedMs)} of ${setting(Math.round(boundMs))} (seed ${seed + index})`);
   }
-  const { worst, law } = finding;
-  if (ranked === null && worst !== null && law.requirement !== null) {
-    const value = measuredText(law.requirement.expectation, worst.value);
+  const { worst, check } = finding;
+  if (atPercentile === null && worst !== null && check.requirement !== null) {
+    const value = measuredText(check.requirement.expectation, worst.value);
     parts.push(`${value} at worst (seed ${seed + worst.index})`);
   }
-  if (ranked !== null) {
-    parts.push(`${rankedText({ tally, ranked, ...finding })} (seed ${seed + ranked.index})`);
+  if (atPercentile !== null) {
+    parts.push(`${rankedText({ tally, atPercentile, ...finding })} (seed ${seed + atPercentile.index})`);
   }
   return parts;
 }
 
 function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
-  const { law, verdict, tally } = finding;
+  const { check, verdict, tally } = finding;
   const runs = verdict === 'not tested' ? 'no run' : count(tally.witnesses, 'run');
   const figures = `${runs.padStart(RUNS_WIDTH)}   `;
   const indent = 2 + NAME_WIDTH + figures.length;
   const [head = '', ...rest] = wrapPieces(detailTexts(finding, seed), PAGE_WIDTH - indent);
   const mark = colorOf(verdict, paint)(MARKS[verdict]);
-  const names = wrap(law.name, law.name.length < NAME_WIDTH ? NAME_WIDTH : PAGE_WIDTH - 2);
+  const names = wrap(check.name, check.name.length < NAME_WIDTH ? NAME_WIDTH : PAGE_WIDTH - 2);
   const lines = [...names.slice(0, -1)];
   const last = names.at(-1)!;
   if (last.length < NAME_WIDTH) lines.push(`${last.padEnd(NAME_WIDTH)}${figures}${head}`);
@@ -63,8 +63,8 @@ function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
 }
 
 function tableLines({ findings }: Search, seed: number, paint: Paint): string[] {
-  const kinds = new Set(findings.map(({ law }) => (law.requirement === null ? 'law' : 'requirement')));
-  const hasTimes = findings.some(({ tally, ranked }) => tally.tightest !== null || ranked !== null);
+  const kinds = new Set(findings.map(({ check }) => (check.requirement === null ? 'law' : 'requirement')));
+  const hasTimes = findings.some(({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null);
   const title = `  ${[...kinds].join(' or ').padEnd(NAME_WIDTH)}${'tested in'.padStart(RUNS_WIDTH)}   `;
   const head = `${title}${hasTimes ? 'nearest to its limit' : ''}`.trimEnd();
   return [paint.dim(head), ...findings.flatMap((finding) => findingLines(finding, seed, paint))];

@@ -85,9 +85,9 @@ describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redi
     await expect(onQueue(address, build, ignoreLog, stop)).rejects.toThrow(
       'install the same on all machines',
     );
-    worker.leave();
+    worker.close();
     const study = await enter('study', address, 'another-build', ignoreLog, stop);
     expect(await once(startWorker(address), 'exit')).toEqual([2, null]);
-    study.leave();
+    study.close();
   });
 });

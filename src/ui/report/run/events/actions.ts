@@ -31,7 +31,7 @@ export function tellAction(context: StoryContext, action: RunAction, items: Item
     appendCommandItem(action, items);
     return;
   }
-  const nodes = action.args.flat().filter((arg): arg is string => context.cast.shortNames.has(String(arg)));
+  const nodes = action.args.flat().filter((arg): arg is string => context.nodeLabels.shortNames.has(String(arg)));
   const meaning = meaningOf(action);
   const defaultText = happening(action, (name) => short(context, name));
   for (const node of nodes.length === 0 ? [''] : nodes) {

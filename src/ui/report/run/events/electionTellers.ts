@@ -23,7 +23,7 @@ export function tryFailover(context: StoryContext, event: RunEvent): Told {
   const attempt = attemptOf(context, event.node, master, event.t);
   const odown = near(context, '+odown', event.node, event.t, 5);
   const forMaster =
-    context.cast.redis.length > 0 && countFailoverMasters(context) > 1 ? ` for ${master}` : '';
+    context.nodeLabels.redis.length > 0 && countFailoverMasters(context) > 1 ? ` for ${master}` : '';
   const forced = attempt !== undefined && attempt.odownAt === null;
   const requestText = `asks for votes${forMaster}`;
   return {
@@ -74,7 +74,7 @@ function votesNeeded(
   master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
 ): number {
   const quorum = monitored(context, master)?.quorum ?? 0;
-  return Math.max(majority(watchersOf(context, master) || context.cast.sentinels.length), quorum);
+  return Math.max(majority(watchersOf(context, master) || context.nodeLabels.sentinels.length), quorum);
 }
 
 export function elected(context: StoryContext, event: RunEvent): Told | null {
@@ -115,7 +115,7 @@ export function selected(context: StoryContext, event: RunEvent): Told {
 }
 
 function choiceReason(context: StoryContext, chosen: string): string {
-  const replicas = context.cast.redis.filter((node) => !context.cast.masters.has(node));
+  const replicas = context.nodeLabels.redis.filter((node) => !context.nodeLabels.masters.has(node));
   const priorities = replicas.map((node) => redisNode(context, node)?.config.replicaPriority);
   if (priorities.includes(undefined)) return 'by priority, data, run id';
   const own = redisNode(context, chosen)?.config.replicaPriority;
